@@ -101,7 +101,16 @@ const rooms: Readonly<Record<string, Room>> = {
   runner: {
     rooms: ['bundle', 'core', 'text', 'transport', 'write-durably.ts'],
     types: ['config'],
-    packages: ['execa', 'diff', 'zod', 'env-paths', '@peculiar/x509', 'reflect-metadata'],
+    packages: [
+      'execa',
+      'diff',
+      'zod',
+      'env-paths',
+      '@peculiar/asn1-schema',
+      '@peculiar/asn1-x509',
+      '@peculiar/x509',
+      'reflect-metadata',
+    ],
   },
   // The services that run slurmctld under the lease, on the controllers.
   supervisor: {rooms: ['core', 'keep-heap-small.ts', 'write-durably.ts'], packages: ['execa']},
@@ -203,6 +212,7 @@ const pureConfig = new Set([
   'config/slurm-options.ts',
   'config/spellings.ts',
   'config/storage.ts',
+  'config/portal-names.ts',
   'config/portal-storage.ts',
   'config/trusted-hosts.ts',
   'config/user-checks.ts',

@@ -48,6 +48,10 @@ export const glusterCa = ref('generated.gluster_ca');
 export const mungeKey = ref('generated.munge');
 export const slurmCa = ref('generated.slurm_ca');
 export const webCa = ref('generated.web_ca');
+/** The certificate of `webCa` with name constraints. It is the only one that users are offered. */
+export const webCaCertificate = ref('generated.web_ca_certificate');
+/** The key of the ACME certificate, which all controllers share. */
+export const webAcmeKey = ref('generated.web_acme_key');
 export const vipHostKey = ref('generated.vip_ssh');
 /** The key with which the controllers' web services sign the readings that they exchange. */
 export const webClusterKey = ref('generated.web_cluster');

@@ -7,7 +7,7 @@ const dayMs = 24 * 3600 * 1000;
 const validityMs = 10 * 365 * dayMs;
 
 /** P-256, because browsers do not accept Ed25519 certificates. */
-const algorithm = {name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256'} as const;
+export const authorityAlgorithm = {name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256'} as const;
 
 /**
  * Returns the private key and the self-signed certificate as one PEM text. `now` is in milliseconds since 1970. The
@@ -19,12 +19,12 @@ export async function createCertificateAuthority(now: number): Promise<string> {
   const {BasicConstraintsExtension, KeyUsageFlags, KeyUsagesExtension, Name, X509CertificateGenerator} = await import(
     '@peculiar/x509'
   );
-  const keys = await crypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);
+  const keys = await crypto.subtle.generateKey(authorityAlgorithm, true, ['sign', 'verify']);
   const isCritical = true;
   const certificate = await X509CertificateGenerator.createSelfSigned(
     {
       keys,
-      signingAlgorithm: algorithm,
+      signingAlgorithm: authorityAlgorithm,
       // The random suffix distinguishes the CAs of several clusters in a browser's list.
       name: new Name([{CN: [{utf8String: `HPC cluster authority ${randomBytes(4).toString('hex')}`}]}]),
       notBefore: new Date(now - dayMs),

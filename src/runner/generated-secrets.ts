@@ -1,7 +1,7 @@
 // Generated secrets are created once, under the cluster lock, and stored with mode 0600 on every controller. All later
 // runs reuse them.
 
-import {randomBytes} from 'node:crypto';
+import {generateKeyPairSync, randomBytes} from 'node:crypto';
 import {HpchaError, isHpchaError, isNoResponse} from '../core/error.ts';
 import type {Permit} from '../core/permit.ts';
 import type {Plan} from '../core/plan.ts';
@@ -111,9 +111,15 @@ export async function ensureGeneratedSecrets(
 export async function generateSecret(name: string): Promise<Secret> {
   if (name.endsWith(nextValueSuffix)) return generateSecret(name.slice(0, -nextValueSuffix.length));
   if (authorityNames.includes(name)) return new Secret((await createCertificateAuthority(Date.now())).trim());
+  if (name === 'generated.web_acme_key') return new Secret(generateServerKey());
   if (name === 'generated.vip_ssh') return new Secret(generateEd25519Pair().private.trim());
   const bytes = lengths[name.slice(generatedPrefix.length)] ?? defaultLength;
   return new Secret(randomBytes(bytes).toString('base64url'));
+}
+
+function generateServerKey(): string {
+  const {privateKey} = generateKeyPairSync('ec', {namedCurve: 'P-256'});
+  return privateKey.export({format: 'pem', type: 'pkcs8'}).toString().trim();
 }
 
 type Stored =

@@ -10,6 +10,7 @@ import type {CheckRegistry, Transport} from '../transport/host.ts';
 import {actorText} from './actor.ts';
 import type {Clock} from './clock.ts';
 import type {DrillSupport} from './drill/drill-deps.ts';
+import type {SecretGenerator} from './generated-secrets.ts';
 import type {LockRecord} from './lock/read-locks.ts';
 import type {ProgramSource} from './send-file.ts';
 
@@ -35,6 +36,8 @@ export type RunnerDeps = {
   replan(signal: AbortSignal): Promise<PlanResult>;
   /** This build's single executable, for plans that install it on controllers. */
   readonly program?: ProgramSource;
+  /** Generates the secrets that depend on the configuration, and all others. */
+  readonly generateSecret?: SecretGenerator;
   /** Without drill support, a plan that contains a drill fails. */
   readonly drill?: DrillSupport;
 };

@@ -128,7 +128,8 @@ class Runner {
     assertPlanUnchanged(this.request.plan, this.request.planHash, await this.deps.replan(this.signal));
     this.lockStatus = t('reading generated secrets');
     const provide = async (plan: Plan, signal: AbortSignal): Promise<void> => {
-      const generated = await ensureGeneratedSecrets(generatedSecretNames(plan), controllers, permit, signal);
+      const names = generatedSecretNames(plan);
+      const generated = await ensureGeneratedSecrets(names, controllers, permit, signal, this.deps.generateSecret);
       for (const [name, value] of generated) this.secrets.set(name, value);
     };
     await provide(this.request.plan, this.signal);

@@ -50,6 +50,11 @@ async function openTabs(portal: string): Promise<Tabs> {
   return {portal, shared: `${portal}:8443`, report, notebook, foreignNotebook};
 }
 
+function openTrustingBrowser(): Promise<SiteBrowser> {
+  const vip = `${site.net}.100`;
+  return openSite(vip, [`--host-resolver-rules=MAP cluster.local ${vip}, MAP *.${appDomain} ${vip}`]);
+}
+
 beforeAll(async () => {
   site = await ownLab('app-isolation', '--controllers', '3', '--compute', '1', '--traits', 'quick');
   if (site.isNew) {
@@ -90,7 +95,7 @@ beforeAll(async () => {
     'node001',
     'cd /mnt/glusterfs/home/kim && mkdir -p results && echo "<h1>A report</h1>" >results/report.html && chmod -R a+rX results',
   );
-  browser = await openSite(vip, [`--host-resolver-rules=MAP cluster.local ${vip}, MAP *.${appDomain} ${vip}`]);
+  browser = await openTrustingBrowser();
 }, 1_800_000);
 
 afterAll(async () => {
@@ -111,6 +116,10 @@ it('isolates the same sessions by their host names after web.apps.domain is set'
   for (const page of [tabs.notebook, tabs.foreignNotebook]) await page.context().close();
   site.edit((file) => file.setIn(['web', 'apps', 'domain'], appDomain));
   await site.run('start --phase 6');
+  // The CA is constrained to the names that the cluster had when it was created.
+  await site.run('rotate web-ca');
+  await browser.close();
+  browser = await openTrustingBrowser();
   tabs = await openTabs('https://cluster.local');
   expect(new URL(tabs.notebook.url()).host).toMatch(/^[0-9a-f]{32}\.apps\.cluster\.local:8443$/);
   await expectJupyterIsolated(tabs);

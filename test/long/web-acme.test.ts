@@ -98,7 +98,7 @@ const acme = (): string =>
   `  tls:\n    mode: acme\n    acme:\n      directory: ${acmeDirectory}\n      email: root@example.org\n      ca_file: ${authorityFile}\n`;
 
 describe('an ACME CA', () => {
-  it('issues every controller a certificate for the domain, validated through the VIP', async () => {
+  it('issues one certificate for the domain, validated through the VIP, which all controllers serve', async () => {
     await startPebble(90 * 86_400);
     await setup(acme());
     for (const host of controllers) {
@@ -107,6 +107,7 @@ describe('an ACME CA', () => {
       expect(shown).toContain(`DNS:${domain}`);
     }
     expect(await shownAt('node001', vip)).toMatch(/Pebble Intermediate CA/);
+    expect(new Set(await serials()).size).toBe(1);
     await untilGreen(world.config, 120_000);
   });
 
@@ -117,32 +118,38 @@ describe('an ACME CA', () => {
     expect(await serials()).toEqual(given);
   });
 
-  it('renews an expired certificate, which is a finding until then', async () => {
-    await startPebble(60);
-    await on('server2', 'rm -rf /etc/hpcha/web/acme/* && rm -f /etc/hpcha/web/tls/server.crt');
-    await on('server2', `systemctl start ${certificateUnit}`);
-    const short = await serials();
-    const codes = async (): Promise<readonly string[]> =>
-      (await statusOf(world.config)).status.findings.map(({code, where}) => `${code}@${where}`);
-    await expect.poll(codes, {timeout: 120_000, interval: 3000}).toContain('WebCertificateExpired@server2');
-    await startPebble(90 * 86_400);
-    await on('server2', 'rm -rf /etc/hpcha/web/acme/accounts');
-    await on('server2', `systemctl start ${certificateUnit}`);
-    expect((await serials())[1]).not.toBe(short[1]);
-    expect((await codes()).filter((code) => code.startsWith('WebCertificate'))).toEqual([]);
+  it('is not needed by a controller that has lost its certificate', async () => {
+    const given = await serials();
+    await on('node001', 'systemctl stop pebble-test.service');
+    await on('server3', `rm /etc/hpcha/web/tls/server.crt && systemctl start ${certificateUnit}`);
+    expect(await serials()).toEqual(given);
   });
 
-  it('that is down makes the renewal unit fail and leaves the current certificate in place', async () => {
+  it('renews an expired certificate, which is a finding until then and stays in place while the CA is down', async () => {
+    const forgetAccounts = () =>
+      Promise.all(controllers.map((host) => on(host, 'rm -rf /etc/hpcha/web/acme/accounts')));
+    const certificateCodes = async (): Promise<readonly string[]> =>
+      (await statusOf(world.config)).status.findings.flatMap(({code, where}) =>
+        code.startsWith('WebCertificate') ? [`${code}@${where}`] : [],
+      );
+    await startPebble(120);
+    await forgetAccounts();
+    const script = '/usr/local/lib/hpcha/web-certificate';
+    for (const host of controllers) await on(host, `rm /etc/hpcha/web/tls/server.crt && ${script} make-startable`);
+    await expect.poll(() => shownAt('server3', '127.0.0.1')).toContain('HPC cluster authority');
+    for (const host of controllers) await on(host, `systemctl start ${certificateUnit}`);
+    const short = await serials();
     await on('node001', 'systemctl stop pebble-test.service');
-    await on('server3', 'rm -rf /etc/hpcha/web/acme/live /etc/hpcha/web/acme/renewal /etc/hpcha/web/acme/archive');
-    const shown = await serials();
-    const failed = await world.lab.ssh('server3', `systemctl start ${certificateUnit}`, {timeoutMs: 120_000});
-    expect(failed.exitCode).not.toBe(0);
-    expect(await serials()).toEqual(shown);
+    const failsToRenew = async () => (await world.lab.ssh('server3', `${script} renew`, {timeoutMs: 60_000})).exitCode;
+    await expect.poll(failsToRenew, {timeout: 120_000, interval: 3000}).toBe(1);
+    expect(await serials()).toEqual(short);
+    await expect.poll(certificateCodes, {timeout: 120_000, interval: 3000}).toContain('WebCertificateExpired@server2');
     await startPebble(90 * 86_400);
-    await on('server3', 'rm -rf /etc/hpcha/web/acme/accounts');
-    await on('server3', `systemctl start ${certificateUnit}`);
-    expect((await serials())[2]).not.toBe(shown[2]);
+    await forgetAccounts();
+    for (const host of controllers) await on(host, `systemctl start ${certificateUnit}`);
+    const renewed = new Set(await serials());
+    expect([renewed.size, renewed.has(short[0] ?? '')]).toEqual([1, false]);
+    expect(await certificateCodes()).toEqual([]);
   });
 });
 

@@ -166,6 +166,7 @@ const newer: ReadonlySet<string> = new Set([
   'slurm-open-records',
   'slurm-settings',
   'user-checks',
+  'web-authority',
 ]);
 
 /** A host that responded to nothing else does not respond to these either. */

@@ -1,17 +1,23 @@
 // Rotates the keys by which users' browsers and ssh clients recognize the cluster.
 
 import {controllersWith} from '../../config/hosts.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
+import type {SecretRef} from '../../core/secret.ts';
 import {t} from '../../text/phrases.ts';
 import {hostnames} from '../hostnames.ts';
 import {presentsVipHostKey, vipHostKeyFile} from '../keepalived/deploy-ssh.ts';
 import {stageFragment, unassignedStage} from '../plan-fragment.ts';
-import {vipHostKey, webCa} from '../secret-refs.ts';
+import {vipHostKey, webAcmeKey, webCa, webCaCertificate} from '../secret-refs.ts';
 import {check} from '../step.ts';
-import {certificateFiles, installCertificateStep} from '../web/deploy-certificate.ts';
+import {acmeSteps, certificateFiles, fingerprintSteps, installCertificateStep} from '../web/deploy-certificate.ts';
 import {type Rotation, writeNewValues} from './rotation.ts';
 
+function webCaSecrets({web}: ClusterConfig): readonly SecretRef[] {
+  return [webCa, webCaCertificate, ...(web.tls.mode === 'acme' ? [webAcmeKey] : [])];
+}
+
 export const webCaRotation: Rotation = {
-  secrets: (config) => (controllersWith(config, 'web').length === 0 ? [] : [webCa]),
+  secrets: (config) => (controllersWith(config, 'web').length === 0 ? [] : webCaSecrets(config)),
   services: ['web'],
   interruption: () =>
     t("If the portal's certificate comes from the cluster's CA, browsers warn until they trust the new CA."),
@@ -19,10 +25,14 @@ export const webCaRotation: Rotation = {
     stageFragment(
       'rotate-web-ca',
       t('issue a certificate from the new CA'),
-      hostnames(controllersWith(config, 'web')).flatMap((on) => [
-        ...writeNewValues(on, certificateFiles(config), [webCa]),
-        {...installCertificateStep(unassignedStage, on), after: [check('web-front-answers')]},
-      ]),
+      [
+        ...hostnames(controllersWith(config, 'web')).flatMap((on) => [
+          ...writeNewValues(on, certificateFiles(config), webCaSecrets(config)),
+          {...installCertificateStep(unassignedStage, on), after: [check('web-front-answers')]},
+          ...acmeSteps(unassignedStage, on, config),
+        ]),
+        ...fingerprintSteps(unassignedStage, config),
+      ],
       {mode: 'rolling'},
     ),
 };

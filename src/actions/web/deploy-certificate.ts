@@ -1,18 +1,19 @@
 // Deploys the TLS certificate of nginx: the script that creates, copies or requests it, and the timer that renews it.
 
+import {controllersWith} from '../../config/hosts.ts';
+import {certificateNames} from '../../config/portal-names.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import {quote} from '../../core/quoting.ts';
 import type {Content} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
-import {exitsZero} from '../command-operations.ts';
+import {exitsZero, verifyCommand} from '../command-operations.ts';
 import {directoryStep, type RootFile} from '../file-steps.ts';
 import {render} from '../render.ts';
-import {webCa} from '../secret-refs.ts';
+import {webAcmeKey, webCa, webCaCertificate} from '../secret-refs.ts';
 import {check, step} from '../step.ts';
 import {acme, scriptsDirectory, systemdDirectory, tls} from './paths.ts';
-import {siteAddresses, siteNames} from './settings-file.ts';
 
 const script = `${scriptsDirectory}/web-certificate`;
 const timer = 'hpcha-web-certificate.timer';
@@ -23,8 +24,10 @@ export function certificateFiles(config: ClusterConfig): readonly RootFile[] {
   const file = (path: string, content: Content, mode: string): RootFile => ({path, content, mode, marks: []});
   return [
     file(script, certificateScript(config), '0755'),
-    // The cluster has one CA, so a browser that trusts it trusts every controller.
-    file(`${tls}/ca.pem`, [webCa, '\n'], '0600'),
+    // The cluster has one CA, so a browser that trusts it trusts every controller. openssl uses the first
+    // certificate in the file, which is the constrained one.
+    file(`${tls}/ca.pem`, [webCaCertificate, '\n', webCa, '\n'], '0600'),
+    ...(config.web.tls.mode === 'acme' ? [file(`${tls}/acme.key`, [webAcmeKey, '\n'], '0600')] : []),
     file(
       `${systemdDirectory}/hpcha-web-certificate.service`,
       render('web/certificate.service', {scripts: scriptsDirectory}),
@@ -43,15 +46,24 @@ export function installCertificateStep(stage: string, on: HostName): Step {
       kind: 'exec',
       argv: [script, 'make-startable'],
       unless: exitsZero([script, 'startable']),
+      tells: true,
     },
   });
+}
+
+/** The CA is downloaded over plain HTTP, so users need its fingerprint from the administrator. */
+export function fingerprintSteps(stage: string, config: ClusterConfig): readonly Step[] {
+  const on = controllersWith(config, 'web')[0]?.hostname;
+  if (on === undefined || config.web.tls.mode !== 'self-signed') return [];
+  const title = t("print the fingerprint of the portal's CA, for users to compare");
+  return [step({stage, on, title, operation: verifyCommand([script, 'fingerprint'])})];
 }
 
 /** Installs a certificate with which nginx can start. In ACME mode, the first one comes from our own CA. */
 export function certificateSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
   const usesAcme = config.web.tls.mode === 'acme';
   return [
-    ...(usesAcme ? [acme.root, acme.config, '/var/lib/hpcha/certbot', '/var/log/hpcha/certbot'] : []).map((path) =>
+    ...(usesAcme ? [acme.root, acme.config, '/var/lib/hpcha/certbot', acme.logs] : []).map((path) =>
       directoryStep(stage, on, path, path === acme.root ? '0755' : '0700'),
     ),
     installCertificateStep(stage, on),
@@ -67,7 +79,7 @@ export function certificateSteps(stage: string, on: HostName, config: ClusterCon
 
 /**
  * This runs after nginx responds on every controller, because the ACME server validates against whichever holds the
- * VIP.
+ * VIP. It runs on one controller at a time, so that only the first one makes a request.
  */
 export function acmeSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
   if (config.web.tls.mode !== 'acme') return [];
@@ -88,18 +100,19 @@ export function acmeSteps(stage: string, on: HostName, config: ClusterConfig): r
 
 function certificateScript(config: ClusterConfig): Content {
   const {mode, cert_file, key_file, acme: acmeSettings} = config.web.tls;
-  const appDomain = config.web.apps?.domain;
-  const names = [...siteNames(config), ...(appDomain === undefined ? [] : [`*.${appDomain}`])];
-  const subjects = [...names.map((name) => `DNS:${name}`), ...siteAddresses(config).map((each) => `IP:${each}`)];
+  const {hostNames, addresses} = certificateNames(config);
+  const subjects = [...hostNames.map((name) => `DNS:${name}`), ...addresses.map((each) => `IP:${each}`)];
   return render('web/certificate.sh', {
     tls,
     mode,
     names: subjects.join(','),
-    common: names[0] ?? config.network.vip,
+    common: hostNames[0] ?? config.network.vip,
+    controllers: controllersWith(config, 'web').map(({ip_address}) => ip_address),
     certFile: cert_file ?? '',
     keyFile: key_file ?? '',
     acmeDir: acme.config,
     acmeRoot: acme.root,
+    acmeLogs: acme.logs,
     acmeServer: acmeSettings.directory,
     acmeAccount:
       acmeSettings.email === undefined

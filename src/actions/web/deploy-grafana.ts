@@ -2,6 +2,7 @@
 // generated from the metrics table.
 
 import {controllersWith} from '../../config/hosts.ts';
+import {siteNames} from '../../config/portal-names.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Step} from '../../core/plan.ts';
@@ -14,7 +15,6 @@ import {surveyOf} from '../platform.ts';
 import {render, textWithSecrets} from '../render.ts';
 import {check, step} from '../step.ts';
 import {grafana, prometheus, scriptsDirectory, secretsDirectory, settingsDirectory, systemdDirectory} from './paths.ts';
-import {siteNames} from './settings-file.ts';
 
 const grafanaMark = 'hpcha-grafana';
 const password = `${secretsDirectory}/grafana_password`;

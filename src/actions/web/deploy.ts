@@ -17,7 +17,7 @@ import {distributionOn} from '../platform.ts';
 import {unreadableFiles} from '../site-files.ts';
 import {check, step} from '../step.ts';
 import {appStages, appSteps} from './deploy-apps.ts';
-import {acmeSteps, certificateFiles, certificateSteps} from './deploy-certificate.ts';
+import {acmeSteps, certificateFiles, certificateSteps, fingerprintSteps} from './deploy-certificate.ts';
 import {baseFiles, baseSteps} from './deploy-files.ts';
 import {deploysGrafana, grafanaNotes, grafanaSteps} from './deploy-grafana.ts';
 import {pamPackages} from './deploy-pam.ts';
@@ -63,6 +63,7 @@ function planWeb(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       ...hosts.flatMap((on) => proxyRestarts('web-proxy-reload', on)),
       ...hosts.flatMap((on) => acmeSteps('web-authority', on, config)),
       ...hosts.flatMap((on) => readySteps('web-ready', on)),
+      ...fingerprintSteps('web-ready', config),
       ...appSteps(snapshot, config),
     ],
     notes: grafanaNotes(snapshot, config),

@@ -6,7 +6,11 @@ export const scriptsDirectory = '/usr/local/lib/hpcha';
 export const settingsDirectory = '/etc/hpcha/web';
 export const secretsDirectory = `${settingsDirectory}/secrets`;
 export const tls = `${settingsDirectory}/tls`;
-export const acme = {root: '/var/lib/hpcha/acme', config: '/etc/hpcha/web/acme'} as const;
+export const acme = {
+  root: '/var/lib/hpcha/acme',
+  config: '/etc/hpcha/web/acme',
+  logs: '/var/log/hpcha/certbot',
+} as const;
 export const systemdDirectory = '/etc/systemd/system';
 export const account = 'hpcha-web';
 export const proxyUnit = 'nginx.service';

@@ -2,7 +2,8 @@
 // src/web/settings.ts.
 
 import {controllersWith, slurmNodes} from '../../config/hosts.ts';
-import {allVips, replicationAddress} from '../../config/networks.ts';
+import {replicationAddress} from '../../config/networks.ts';
+import {siteAddresses, siteNames} from '../../config/portal-names.ts';
 import {appsParent, otherPortalMounts, portalMount, portalRoots} from '../../config/portal-storage.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Content} from '../../core/secret.ts';
@@ -92,25 +93,6 @@ function appsOf(config: ClusterConfig): object | undefined {
 function outgoingOf({web: {ca_file, proxy, no_proxy}}: ClusterConfig): object | undefined {
   if ((ca_file ?? proxy ?? no_proxy) === undefined) return undefined;
   return {caFile: ca_file, hasProxy: proxy !== undefined, noProxy: no_proxy};
-}
-
-/** The names for the certificate and the site. The domain comes first, because that is what users type. */
-export function siteNames(config: ClusterConfig): readonly string[] {
-  const hosts = controllersWith(config, 'web').map(({hostname}) => hostname);
-  return [...new Set([...(config.web.domain === undefined ? [] : [config.web.domain]), ...hosts])];
-}
-
-export function siteAddresses(config: ClusterConfig): readonly string[] {
-  return [
-    ...new Set([
-      ...allVips(config),
-      ...(config.web.public_addresses ?? []),
-      ...controllersWith(config, 'web').flatMap(({ip_address, public_address}) => [
-        ip_address,
-        public_address ?? ip_address,
-      ]),
-    ]),
-  ];
 }
 
 export function maxUploadBytes(config: ClusterConfig): number {

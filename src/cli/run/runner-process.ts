@@ -1,5 +1,6 @@
 // The Runner's process. It reads its input from stdin, opens its own connections and executes the plan.
 
+import {certificateNames} from '../../config/portal-names.ts';
 import {HpchaError, toHpchaError} from '../../core/error.ts';
 import type {Text} from '../../core/message.ts';
 import {unpackPlan} from '../../core/plan-packing.ts';
@@ -9,6 +10,7 @@ import type {RunnerInput} from '../../operate/runner-input.ts';
 import {unpackSecrets} from '../../operate/runner-input.ts';
 import {checks} from '../../probes/checks.ts';
 import {systemClock} from '../../runner/clock.ts';
+import {secretGeneratorFor} from '../../runner/portal-authority.ts';
 import {runRunner} from '../../runner/runner.ts';
 import {t} from '../../text/phrases.ts';
 import {openTransport} from '../../transport/open-transport.ts';
@@ -46,6 +48,7 @@ export async function runRunnerProcess(): Promise<number> {
         clock: systemClock,
         controllers: config.nodes.controllers.map(({hostname}) => hostname),
         replan: (signal) => probeAndPlan(input.request, {config, transport, state}, signal),
+        generateSecret: secretGeneratorFor(certificateNames(config)),
         program: () => freshProgram(),
         ...(plan.action === 'drill' ? {drill: await drillSupport(config, transport, state)} : {}),
       },

@@ -39,4 +39,6 @@ export type WebFacts = {
   };
   /** null if the certificate is missing or unreadable. */
   readonly certificate: CertificateFacts | null;
+  /** The SHA-256 of the certificate of the cluster's CA, if it could be read. */
+  readonly caFingerprint?: string;
 };

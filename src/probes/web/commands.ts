@@ -77,9 +77,15 @@ export const webCertificateCommand: ReadCommand = defineCommand(
   },
 );
 
+/** Reads the certificate of the cluster's CA that users download. */
+export const webAuthorityCommand: ReadCommand = defineCommand('web-authority', ['cat', '/etc/hpcha/web/tls/ca.crt'], {
+  answers: [0, 1],
+});
+
 export const webCommands: readonly ReadCommand[] = [
   webUnitsCommand,
   webHealthCommand,
   webFrontCommand,
   webCertificateCommand,
+  webAuthorityCommand,
 ];

@@ -18,6 +18,7 @@ import type {CellFacts} from '../cells.ts';
 import {serviceCells} from '../cells.ts';
 import type {JudgeInput, ServiceJudgement} from '../judge-types.ts';
 import {inactiveServiceLine, serviceJudgement} from '../service-judgement.ts';
+import {authorityFacts, judgeCertificateNames} from './judge-authority.ts';
 import {isProxyServing, serves, webTolerance} from './tolerance.ts';
 
 const dayMs = 24 * 3600 * 1000;
@@ -40,7 +41,13 @@ export function judgeWeb(input: JudgeInput): ServiceJudgement {
   const own = hosts.flatMap(({host, reading}) =>
     reading.kind === 'seen' ? judgeController(input, host, reading.value) : [],
   );
-  const seen = [...own, ...judgeAcrossControllers(input, hosts), ...judgeAlertChannels(hosts)];
+  const read = [...factsByHost(hosts).values()];
+  const seen = [
+    ...own,
+    ...judgeAcrossControllers(input, hosts),
+    ...judgeAlertChannels(hosts),
+    ...judgeCertificateNames(input.config, read),
+  ];
   const {cells, lost} = serviceCells<WebFacts, WebHost>(input, {
     service: 'web',
     hosts,
@@ -54,7 +61,7 @@ export function judgeWeb(input: JudgeInput): ServiceJudgement {
     findings: [...seen, ...lost],
     line: deployed ? summaryLine(hosts) : inactiveServiceLine(cells),
     tolerance: webTolerance(input, factsByHost(hosts)),
-    facts: {},
+    facts: authorityFacts(input.config, read),
   });
 }
 

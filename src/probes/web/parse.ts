@@ -93,18 +93,28 @@ function readJson(text: string): unknown {
 
 /** Parses the first certificate in a PEM text. Returns null if there is no valid one. */
 export function parseCertificate(pem: string): CertificateFacts | null {
+  const certificate = firstCertificate(pem);
+  if (certificate === null) return null;
+  return {
+    subject: commonName(certificate.subject),
+    issuer: commonName(certificate.issuer),
+    notBefore: Date.parse(certificate.validFrom),
+    notAfter: Date.parse(certificate.validTo),
+    names: certificate.subjectAltName ?? '',
+    fingerprint: certificate.fingerprint256.replaceAll(':', '').slice(0, 16).toLowerCase(),
+  };
+}
+
+/** The whole SHA-256, as openssl and browsers display it. */
+export function parseFingerprint(pem: string): string | null {
+  return firstCertificate(pem)?.fingerprint256 ?? null;
+}
+
+function firstCertificate(pem: string): X509Certificate | null {
   const [block] = /-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/.exec(pem) ?? [];
   if (block === undefined) return null;
   try {
-    const certificate = new X509Certificate(block);
-    return {
-      subject: commonName(certificate.subject),
-      issuer: commonName(certificate.issuer),
-      notBefore: Date.parse(certificate.validFrom),
-      notAfter: Date.parse(certificate.validTo),
-      names: certificate.subjectAltName ?? '',
-      fingerprint: certificate.fingerprint256.replaceAll(':', '').slice(0, 16).toLowerCase(),
-    };
+    return new X509Certificate(block);
   } catch {
     // A damaged file counts as a missing certificate, which raises a finding.
     return null;

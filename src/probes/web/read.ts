@@ -11,6 +11,7 @@ import type {PerHostProbeDefinition} from '../probe.ts';
 import {parseUnitShow} from '../units.ts';
 import {
   proxyUnit,
+  webAuthorityCommand,
   webCertificateCommand,
   webFrontCommand,
   webHealthCommand,
@@ -18,7 +19,7 @@ import {
   webUnits,
   webUnitsCommand,
 } from './commands.ts';
-import {parseCertificate, parseHealthReports, parseResponses} from './parse.ts';
+import {parseCertificate, parseFingerprint, parseHealthReports, parseResponses} from './parse.ts';
 
 export const webProbe: PerHostProbeDefinition<'web'> = {
   per: 'host',
@@ -28,20 +29,22 @@ export const webProbe: PerHostProbeDefinition<'web'> = {
   watchedMs: 10_000,
   timeoutMs: 6000,
   async read(reader, _context, signal) {
-    const commands = [webUnitsCommand, webHealthCommand, webFrontCommand, webCertificateCommand];
-    const [units, health, front, certificate] = await reader.readAll(commands, signal);
+    const commands = [webUnitsCommand, webHealthCommand, webFrontCommand, webCertificateCommand, webAuthorityCommand];
+    const [units, health, front, certificate, authority] = await reader.readAll(commands, signal);
     const where = reader.host;
     const states = parseUnitShow(requireStdout(units, where), webUnits, where);
     const unitOf = (name: string): UnitFacts => states.get(name) ?? missingUnit(name, where);
     const services = webServices.map(({name}) => unitOf(webUnit(name)));
     if (services.every(({active}) => active === 'not-found')) return 'not-deployed';
     const answer = requireStdout(health, where);
+    const caFingerprint = parseFingerprint(requireStdout(authority, where));
     return {
       services: Object.fromEntries(
         webServices.map((service) => [service.name, serviceFacts(service, unitOf(webUnit(service.name)), answer)]),
       ),
       proxy: {unit: unitOf(proxyUnit), ...frontFacts(requireStdout(front, where))},
       certificate: parseCertificate(requireStdout(certificate, where)),
+      ...(caFingerprint === null ? {} : {caFingerprint}),
     } satisfies WebFacts;
   },
 };

@@ -126,6 +126,7 @@ export const factTexts = {
   'fact.web.nginx_ms': {en: 'nginx latency', ko: 'nginx 응답 시간'},
   'fact.web.certificate_days': {en: 'certificate, days left', ko: '인증서 남은 일수'},
   'fact.web.certificate_until': {en: 'certificate expires', ko: '인증서 만료일'},
+  'fact.web.ca_sha256': {en: 'CA fingerprint (SHA-256)', ko: 'CA 지문(SHA-256)'},
   'fact.web.certificate_issuer': {en: 'certificate issuer', ko: '인증서 발급자'},
   'fact.web.version': {en: 'version', ko: '버전'},
   'fact.keepalived.vip': {en: 'VIP', ko: 'VIP'},

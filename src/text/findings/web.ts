@@ -44,6 +44,16 @@ export const webMessages = defineMessages({
     en: '{host} has no readable TLS certificate for the portal',
     ko: '{host}에 읽을 수 있는 포털 TLS 인증서가 없습니다',
   },
+  WebCertificateLacksName: withAdvice({
+    en: [
+      "The portal's certificate is not valid for {names}, so browsers reject it there.",
+      "Run hpcha-tui start --phase 6. If this finding stays, the cluster's CA is constrained to other names: run hpcha-tui rotate web-ca, and have the users import the new CA.",
+    ],
+    ko: [
+      '포털 인증서가 {names}에 유효하지 않아 브라우저가 해당 주소에서 거부합니다.',
+      'hpcha-tui start --phase 6을 실행하십시오. 그래도 남아 있으면 클러스터 CA가 다른 이름으로 제한된 것이므로, hpcha-tui rotate web-ca를 실행하고 사용자에게 새 CA를 등록하도록 안내하십시오.',
+    ],
+  }),
   WebCertificateExpired: {
     en: 'The TLS certificate on {host} (issuer: {issuer}) expired on {until}; browsers reject it',
     ko: '{host}의 TLS 인증서({issuer} 발급)가 {until}에 만료되어 브라우저가 거부합니다',

@@ -37,6 +37,10 @@ export const webRules = {
     en: 'Warning if no certificate could be read from the path that nginx uses.',
     ko: '경고: nginx가 사용하는 경로에서 인증서를 읽지 못한 경우.',
   },
+  WebCertificateLacksName: {
+    en: "Warning if a certificate from the cluster's CA lacks web.domain, the wildcard of web.apps.domain, a VIP or one of web.public_addresses.",
+    ko: '경고: 클러스터 CA가 발급한 인증서에 web.domain, web.apps.domain의 와일드카드, VIP, web.public_addresses 중 빠진 것이 있는 경우.',
+  },
   WebCertificateExpired: {en: 'Critical if the certificate has expired.', ko: '심각: 인증서가 만료된 경우.'},
   WebCertificateEnds: {
     en: 'Warning if the certificate expires within thresholds.certificate_warning_days. Critical within three days. For a short-lived certificate, the limits are the last 1/4 and the last 1/10 of its lifetime.',

@@ -1,20 +1,46 @@
 // What the certificate's script promises, run as it is with a real openssl: a chain that holds, renewal in time, never half a pair.
 
 import {execFileSync, spawnSync} from 'node:child_process';
-import {X509Certificate} from 'node:crypto';
-import {chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync} from 'node:fs';
+import {generateKeyPairSync, X509Certificate} from 'node:crypto';
+import {
+  chmodSync,
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, beforeEach, describe, expect, test} from 'vitest';
 import {renderPlain} from '../../../src/actions/render.ts';
 import {createCertificateAuthority} from '../../../src/runner/certificate-authority.ts';
+import {constrainAuthority} from '../../../src/runner/portal-authority.ts';
 
 const names = 'DNS:hpc.example.org,DNS:server1,IP:10.0.0.100';
 let directory = '';
 
+const long = `${'a'.repeat(60)}.example.org`;
+const permitted = {
+  hostNames: ['hpc.example.org', 'other.example.org', long, 'server1', 'server2'],
+  addresses: ['10.0.0.100'],
+};
+
+/** Writes the CA as `setup` does, and returns it as version 0.1.0 stored and offered it. */
+async function writeAuthority(constraints = permitted): Promise<string> {
+  const authority = await createCertificateAuthority(Date.now());
+  writeFileSync(join(directory, 'ca.pem'), `${await constrainAuthority(authority, constraints)}\n${authority}`);
+  return authority;
+}
+
 beforeEach(async () => {
   directory = mkdtempSync(join(tmpdir(), 'hpcha-tls-'));
-  writeFileSync(join(directory, 'ca.pem'), await createCertificateAuthority(Date.now()), {mode: 0o600});
+  await writeAuthority();
+  writeSharedKey();
   // nginx does not run here: there is nothing to reload.
   writeFileSync(join(directory, 'systemctl'), '#!/bin/sh\nexit 3\n');
   chmodSync(join(directory, 'systemctl'), 0o755);
@@ -26,12 +52,17 @@ function web(verb: string, over: object = {}) {
   const data = {
     ...{tls: directory, mode: 'self-signed', names, common: 'hpc.example.org', certFile: '', keyFile: ''},
     ...{acmeDir: join(directory, 'acme'), acmeRoot: '/nowhere', acmeServer: 'https://ca.example.org', acmeAccount: ''},
-    ...{caFile: '', ...over},
+    ...{acmeLogs: directory, controllers: ['10.0.0.101', '10.0.0.102'], caFile: '', ...over},
   };
   const script = join(directory, 'web-certificate');
   writeFileSync(script, renderPlain('web/certificate.sh', data));
   const env = {...process.env, PATH: `${directory}:${process.env['PATH'] ?? ''}`};
   return spawnSync('bash', [script, verb], {encoding: 'utf8', env, timeout: 30_000});
+}
+
+function writeSharedKey(): void {
+  const {privateKey} = generateKeyPairSync('ec', {namedCurve: 'P-256'});
+  writeFileSync(join(directory, 'acme.key'), privateKey.export({format: 'pem', type: 'pkcs8'}));
 }
 
 /** From now on the script believes that so many days have passed. */
@@ -73,7 +104,6 @@ describe.skipIf(!hasOpenssl)('a certificate of the cluster’s own authority', (
   });
 
   test('is made for a name that no subject can hold, and holds it whole', () => {
-    const long = `${'a'.repeat(60)}.example.org`;
     expect(web('renew', {common: long, names: `DNS:${long}`})).toMatchObject({status: 0, stderr: ''});
     expect(certificate().subjectAltName).toBe(`DNS:${long}`);
   });
@@ -95,10 +125,40 @@ describe.skipIf(!hasOpenssl)('a certificate of the cluster’s own authority', (
     foreignPair(5, 'server.crt', 'server.key');
     expect(web('check').status).not.toBe(0);
     web('renew');
-    writeFileSync(join(directory, 'ca.pem'), await createCertificateAuthority(Date.now()));
+    await writeAuthority();
     expect(web('check').status).toBe(1);
     expect(web('renew').status).toBe(0);
     expect(web('check').status).toBe(0);
+  });
+
+  const verifies = (authority: string, ...options: string[]): boolean =>
+    spawnSync('openssl', ['verify', '-purpose', 'sslserver', '-CAfile', authority, ...options, 'server.crt'], {
+      cwd: directory,
+    }).status === 0;
+
+  test('is accepted by users who have imported the CA of version 0.1.0, and by those with the constrained one', async () => {
+    const earlier = await writeAuthority();
+    writeFileSync(join(directory, 'earlier.crt'), new X509Certificate(earlier).toString());
+    web('renew');
+    expect(readFileSync(join(directory, 'ca.crt'), 'utf8').match(/BEGIN/g)).toHaveLength(1);
+    for (const authority of ['earlier.crt', 'ca.crt']) {
+      expect(verifies(authority, '-verify_hostname', 'hpc.example.org')).toBe(true);
+      expect(verifies(authority, '-verify_ip', '10.0.0.100')).toBe(true);
+    }
+    const offered = new X509Certificate(readFileSync(join(directory, 'ca.crt')));
+    expect(web('fingerprint').stdout).toBe(`SHA-256 ${offered.fingerprint256}\n`);
+  });
+
+  test.each([
+    ['DNS:server9,DNS:server1,IP:10.0.0.10,IP:10.0.0.100', 'DNS:server1, IP Address:10.0.0.100'],
+    ['DNS:new.example.org,IP:10.0.0.100', 'IP Address:10.0.0.100'],
+    ['DNS:SERVER1,DNS:*.hpc.example.org,DNS:*.apps.example.net', 'DNS:SERVER1, DNS:*.apps.example.net'],
+    ['DNS:new.example.org,IP:10.9.9.9', 'DNS:hpc.example.org'],
+  ])('for %s omits what the CA does not permit, so that it stays valid', async (wanted, issued) => {
+    await writeAuthority({...permitted, hostNames: [...permitted.hostNames, '*.apps.example.net']});
+    const changed = {names: wanted, common: 'new.example.org'};
+    expect(web('renew', changed)).toMatchObject({status: 0, stdout: expect.stringContaining('rotate web-ca')});
+    expect([certificate().subjectAltName, verifies('ca.crt'), web('check', changed).status]).toEqual([issued, true, 0]);
   });
 
   test('leaves no key behind on the way', () => {
@@ -137,23 +197,33 @@ describe.skipIf(!hasOpenssl)('a certificate that was given', () => {
 });
 
 describe.skipIf(!hasOpenssl)('a certificate of an outside authority', () => {
-  /** nginx runs; certbot asks an authority whose certificates end in so many days, and counts how often it was asked. */
+  const realOpenssl = execFileSync('sh', ['-c', 'command -v openssl'], {encoding: 'utf8'}).trim();
+
+  /**
+   * nginx runs; certbot asks an authority whose certificates end in so many days, and counts how often it was asked. The
+   * first requests fail with the lines of the file `refusals`. The file ADDRESS:443 is what a controller presents.
+   */
   function authority(days: number, name = 'hpc.example.org'): object {
-    const live = join(directory, 'acme', 'live', 'hpcha');
     const request = `-subj /CN=${name} -addext subjectAltName=DNS:${name} -days ${days}`;
-    const command = [
-      `#!/bin/sh\necho asked >>${directory}/asked\nprintf '%s\\n' "$*" >${directory}/words\nmkdir -p ${live}`,
-      `openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes ${request} -keyout ${live}/privkey.pem -out ${live}/fullchain.pem 2>/dev/null`,
-    ];
-    for (const [file, text] of [
-      ['certbot', command.join('\n')],
-      ['systemctl', '#!/bin/sh\nexit 0\n'],
-    ] as const) {
-      writeFileSync(join(directory, file), text);
-      chmodSync(join(directory, file), 0o755);
-    }
+    const certbot = `cd ${directory}; echo asked >>asked
+      if [ -s refusals ]; then
+        head -n 1 refusals >>letsencrypt.log; sed -i 1d refusals; echo "AttributeError: can't set attribute" >&2; exit 1
+      fi
+      while [ "$1" != --fullchain-path ]; do shift; done
+      openssl req -x509 -key acme.key ${request} -out "$2"`;
+    const openssl = `[ "$1" = s_client ] || exec ${realOpenssl} "$@"
+      cd ${directory}; if [ "$3" = 127.0.0.1:443 ]; then cat server.crt; else cat "$3"; fi`;
+    for (const [file, text] of Object.entries({certbot, openssl, systemctl: 'exit 0'}))
+      writeFileSync(join(directory, file), `#!/bin/sh\n${text}\n`, {mode: 0o755});
     return {mode: 'acme'};
   }
+  const refuse = (...errors: string[]): void =>
+    writeFileSync(
+      join(directory, 'refusals'),
+      errors
+        .map((error) => (error === '' ? '\n' : `acme.messages.Error: urn:ietf:params:acme:error:${error}\n`))
+        .join(''),
+    );
   const asked = (): number => readFileSync(join(directory, 'asked'), 'utf8').split('\n').length - 1;
 
   test('is fetched once, shown, and not asked for again while it lasts', () => {
@@ -163,6 +233,51 @@ describe.skipIf(!hasOpenssl)('a certificate of an outside authority', () => {
     expect(web('check', acme).status).toBe(0);
     expect(web('renew', acme).stdout).toBe('nothing to do\n');
     expect(asked()).toBe(1);
+  });
+
+  test('is copied from a controller that presents one for the shared key, unless that is due for renewal', () => {
+    const acme = authority(90);
+    web('renew', acme);
+    const first = certificate().serialNumber;
+    foreignPair(90, '10.0.0.101:443');
+    renameSync(join(directory, 'server.crt'), join(directory, '10.0.0.102:443'));
+    expect(web('renew', acme)).toMatchObject({status: 0, stdout: expect.stringContaining('from 10.0.0.102')});
+    expect([certificate().serialNumber, asked(), web('check', acme).status]).toEqual([first, 1, 0]);
+    clock(70);
+    expect([web('renew', authority(160)).status, asked()]).toEqual([0, 2]);
+  });
+
+  test('is requested again after the shared key has been rotated', () => {
+    const acme = authority(90);
+    web('renew', acme);
+    copyFileSync(join(directory, 'server.crt'), join(directory, '10.0.0.102:443'));
+    writeSharedKey();
+    expect([web('check', acme).status, web('renew', acme).status, asked()]).toEqual([1, 0, 2]);
+  });
+
+  test('that version 0.1.0 has requested is kept until its renewal', () => {
+    const acme = authority(90);
+    web('renew', acme);
+    mkdirSync(join(directory, 'acme/live/hpcha'), {recursive: true});
+    copyFileSync(join(directory, 'server.crt'), join(directory, 'acme/live/hpcha/fullchain.pem'));
+    writeSharedKey();
+    expect(web('check', acme).status).toBe(0);
+  });
+
+  test('is requested again after badNonce, but at most five times', () => {
+    const acme = authority(90);
+    refuse(...Array(7).fill('badNonce'));
+    expect(web('renew', acme)).toMatchObject({status: 1, stderr: expect.stringContaining('badNonce')});
+    expect(asked()).toBe(5);
+    expect([web('renew', acme).status, asked()]).toEqual([0, 8]);
+  });
+
+  test('that is refused is not requested again, and only the reason of that run is printed', () => {
+    const acme = authority(90);
+    refuse('badNonce', 'rateLimited :: too many certificates', '');
+    expect(web('renew', acme).stderr).toMatch(/refused the request: .*rateLimited :: too many certificates\n$/);
+    expect(web('renew', acme)).toMatchObject({status: 1, stderr: "AttributeError: can't set attribute\n"});
+    expect(asked()).toBe(3);
   });
 
   test('that lives for some days alone lasts too, or every run would ask for another one', () => {

@@ -27,7 +27,7 @@ function web(over: Partial<WebFacts> = {}): WebFacts {
     proxy: {unit: unit('nginx.service', 'active'), http: 200, latencyMs: 2, error: null},
     certificate: {
       ...{subject: 'cluster.local', issuer: 'authority', notBefore: now - day, notAfter: now + 300 * day},
-      ...{names: 'DNS:cluster.local', fingerprint: 'ab'},
+      ...{names: 'DNS:cluster.local, IP Address:10.0.0.100', fingerprint: 'ab'},
     },
     ...over,
   };
@@ -294,4 +294,20 @@ test('a failing alert channel is one finding for the cluster, and does not degra
     ['WebServiceDegraded', 'server2', {name: 'realtime', checks: 'redis'}],
     ['AlertChannelFailing', 'cluster', {channels: '0, 1'}],
   ]);
+});
+
+describe("the cluster's own CA", () => {
+  test('is reported once if a certificate lacks a name that users type, but not for the name of a controller', () => {
+    const {certificate} = web();
+    const lacking = seen(web({certificate: certificate && {...certificate, names: 'IP Address:10.0.0.1000'}}));
+    expect(judged([]).findings).toEqual([]);
+    expect(judged([lacking, lacking]).findings).toMatchObject([
+      {code: 'WebCertificateLacksName', level: 'warning', params: {names: expect.stringMatching(/10\.0\.0\.100$/)}},
+    ]);
+  });
+
+  test('has its fingerprint among the facts', () => {
+    const reading = seen(web({caFingerprint: 'AB:CD'}));
+    expect(JSON.stringify(judged([reading, reading, reading]))).toContain('"ca_sha256":"AB:CD"');
+  });
 });
