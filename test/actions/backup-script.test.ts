@@ -234,7 +234,7 @@ describe('the secrets in a dump', () => {
     });
     await expect(backup(['verify'])).rejects.toThrow('another password');
     expect((await backup(['restore', name, 'auth_db'])).stdout).toContain('restored auth_db');
-  }, 60_000);
+  });
 
   it('stay readable after a change of the password, and the next backup encrypts them with the new one', async () => {
     const name = await takeAs('20260101T000000Z');
@@ -244,7 +244,14 @@ describe('the secrets in a dump', () => {
     expect(await listWith(name, 'second password')).toBe('etc/hostname\n');
     await expect(listWith(name, 'first password')).rejects.toThrow();
     expect((await backup(['check', name])).stdout).toContain('is undamaged');
-  }, 60_000);
+  });
+
+  it('open in the stored sample', async () => {
+    const name = '20260101T000000Z';
+    await older(name);
+    await run('cp', [join(import.meta.dirname, '../compat/settings.tar.gz.enc'), join(place, copiesName, name)]);
+    expect(await listByScript(name)).toBe('etc/hostname\n');
+  });
 
   it('of an earlier version stay readable, and the next backup encrypts them', async () => {
     await rm(join(place, 'password'));
@@ -256,7 +263,7 @@ describe('the secrets in a dump', () => {
     expect(await shell(name, 'ls -A | grep settings')).toBe('settings.tar.gz.enc\n');
     expect(await listWith(name, 'first password')).toBe('etc/hostname\n');
     expect((await backup(['check', name])).stdout).toContain('is undamaged');
-  }, 60_000);
+  });
 });
 
 describe('the backup for a snapshot', () => {
