@@ -7,8 +7,9 @@ import {createServer, type IncomingMessage} from 'node:http';
 import {request} from 'node:https';
 import {text} from 'node:stream/consumers';
 import {describe, expect, it, onTestFinished} from 'vitest';
+import {configOf} from '../../actions/support/cluster.ts';
 import {siteOf} from '../../web/apps/nginx-site.ts';
-import {configureNginx, makeNginxDirectory, nginxProgram} from './site/nginx.ts';
+import {configureNginx, freePorts, makeNginxDirectory, nginxProgram, startNginx} from './site/nginx.ts';
 import {canBrowse} from './use-site.ts';
 
 /** Runs the generated configuration with Unix sockets in place of all ports, in front of a stand-in service. */
@@ -19,9 +20,7 @@ async function startFront(web: object) {
   chmodSync(`${folder}/upstream`, 0o666);
   const site = siteOf(1, web)
     .replaceAll(/listen (\d+)/g, `listen unix:${folder}/$1`)
-    .replaceAll(/server 127\.0\.0\.1:\d+/g, `server unix:${folder}/upstream`)
-    // A client on a Unix socket has no address by which to count it.
-    .replace('0 $binary_remote_addr;', '0 client;');
+    .replaceAll(/server 127\.0\.0\.1:\d+/g, `server unix:${folder}/upstream`);
   const nginx = nginxProgram();
   const args = configureNginx(folder, site);
   execFileSync(nginx, [...args, '-t'], {stdio: 'pipe'});
@@ -54,6 +53,46 @@ describe.runIf(canBrowse)('a real nginx in front of the portal', () => {
     await expect.poll(signIns, {timeout: 40_000, interval: 0}).toContain(429);
     expect(new Set(await checks(30))).toEqual(new Set([200]));
     await expect.poll(() => checks(100), {timeout: 40_000, interval: 0}).toContain(429);
+  });
+});
+
+describe.runIf(canBrowse)('a real nginx and a user on the controller', () => {
+  async function startOnLoopback() {
+    const port = await freePorts(2);
+    const service = createServer(({headers}, response) => response.end(headers['x-forwarded-for']));
+    await once(service.listen(port + 1, '127.0.0.1'), 'listening');
+    const nginx = await startNginx(configOf(1, {web: {rate_limits: {general: 1, auth: 1}}}), {
+      portal: port,
+      upstream: port + 1,
+    });
+    onTestFinished(async () => {
+      await nginx.close();
+      service.close().closeAllConnections();
+    });
+    return {host: '127.0.0.1', port, rejectUnauthorized: false};
+  }
+
+  it('marks each request as forwarded, with an address that the user cannot choose', async () => {
+    const portal = await startOnLoopback();
+    const headers = {'x-forwarded-for': '192.0.2.1', connection: 'close, x-forwarded-for'};
+    for (const localAddress of ['127.0.0.1', '127.8.9.10'])
+      for (const path of ['/api/monitoring/metrics', '/internal/../ws']) {
+        const [response] = await once(request({...portal, localAddress, path, headers}).end(), 'response');
+        expect(await text(response)).toBe('127.0.0.1');
+      }
+    for (const path of ['/internal/snapshot', '/ws/../internal/snapshot', '//%69nternal/snapshot'])
+      expect(await statusesOf(1, {...portal, path})).toEqual([404]);
+  });
+
+  it('limits the sign-ins from all loopback addresses together, but not the health check', async () => {
+    const portal = await startOnLoopback();
+    const signIn = {...portal, method: 'POST', path: '/api/auth/login'};
+    const fromEach = Array.from({length: 30}, (_, index) =>
+      statusesOf(1, {...signIn, localAddress: `127.0.1.${index + 1}`}),
+    );
+    expect((await Promise.all(fromEach)).flat()).toContain(429);
+    expect(await statusesOf(30, signIn)).toContain(429);
+    expect(await statusesOf(30, {...portal, path: '/hpcha-ca.crt'})).not.toContain(429);
   });
 });
 
