@@ -85,3 +85,15 @@ it('lets the live view read what slurm.conf includes, and no other file', () => 
     expect(read(`/etc/slurm/${name}`).argv).toContain(`/etc/slurm/${name}`);
   expect(() => read('/etc/slurm/slurmdbd.conf')).toThrow();
 });
+
+it('lets the live view follow nested includes, but only those that Slurm’s own files name', () => {
+  const policy = readPolicy(config);
+  const read = (path: string) => policy.look(slurmConfCommand(config.slurm, grepTargets(path)).argv);
+  policy.followIncludes(read('/etc/slurm/slurm.conf'), '/etc/slurm/slurm.conf:Include site/first.conf\n');
+  expect(() => read('/etc/slurm/site/second.conf')).toThrow('not an allowed read command');
+  policy.followIncludes(read('/etc/slurm/site/first.conf'), '/etc/slurm/site/first.conf:include second.conf\n');
+  expect(read('/etc/slurm/site/second.conf').argv).toContain('/etc/slurm/site/second.conf');
+  // Users can put text into the output of other commands, such as the name of a job.
+  policy.followIncludes({...read('/etc/slurm/slurm.conf'), name: 'slurm-queue'}, '/job:Include /etc/shadow\n');
+  expect(() => read('/etc/shadow')).toThrow('not an allowed read command');
+});

@@ -1,11 +1,14 @@
 // Decides which commands and queries the look helper may run.
 
+import {slurmClusterName} from '../../../config/hosts.ts';
 import type {ClusterConfig} from '../../../config/schema.ts';
 import {HpchaError} from '../../../core/error.ts';
 import type {ReadCommand} from '../../../core/read-command.ts';
 import {allReadCommands} from '../../../probes/catalogue.ts';
 import {peerPingCommand} from '../../../probes/host/commands.ts';
 import {galeraStatusQuery, galeraVariablesQuery} from '../../../probes/mariadb/commands.ts';
+import {grepTargets} from '../../../probes/option-files.ts';
+import {linesByFile} from '../../../probes/read-kit.ts';
 import {
   redisClusterInfoQuery,
   redisClusterNodesQuery,
@@ -18,6 +21,8 @@ import {
   sentinelPort,
   sentinelQuery,
 } from '../../../probes/redis/commands.ts';
+import {slurmConfCommand} from '../../../probes/slurm/commands.ts';
+import {slurmInclude} from '../../../probes/slurm/conf.ts';
 import {queriedUnits} from '../../../probes/unit-batching.ts';
 import {unitShowCommand} from '../../../probes/units.ts';
 
@@ -25,6 +30,8 @@ import {unitShowCommand} from '../../../probes/units.ts';
 export type ReadPolicy = {
   /** Returns the catalog's command with these arguments, or throws `refused`. */
   look(argv: readonly [string, ...string[]]): ReadCommand;
+  /** Takes the output of an allowed command. If that is Slurm's configuration, what it includes is allowed from now on. */
+  followIncludes(command: ReadCommand, stdout: string): void;
   /** Throws `refused` for a query that no probe uses. */
   query(sql: string): void;
   redis(port: number, command: readonly [string, ...string[]]): void;
@@ -33,7 +40,7 @@ export type ReadPolicy = {
 /** The monitoring account's password is available only over SSH, never through this socket. */
 const withheld = 'monitor-secret';
 
-/** The policy depends only on the configuration, so it is built once per process. */
+/** The policy is built once per process. Only the host's own files can extend it, never a client. */
 export function readPolicy(config: ClusterConfig): ReadPolicy {
   const peers = config.nodes.controllers.map(({ip_address}) => peerPingCommand(ip_address));
   const readCommands = [...peers, ...allReadCommands(config)].filter(({name}) => name !== withheld);
@@ -47,6 +54,10 @@ export function readPolicy(config: ClusterConfig): ReadPolicy {
       if (known === undefined) throw refused(argv.join(' '));
       return known;
     },
+    followIncludes({name}, stdout) {
+      if (name !== 'slurm-conf' && !name.startsWith('slurm-include-')) return;
+      for (const command of includeCommands(config, stdout)) byWords.set(keyOf(command.argv), command);
+    },
     query(sql) {
       if (!queries.has(sql)) throw refused(sql);
     },
@@ -54,6 +65,14 @@ export function readPolicy(config: ClusterConfig): ReadPolicy {
       if (!commands.has(keyOf([String(port), ...command]))) throw refused(`${port} ${command.join(' ')}`);
     },
   };
+}
+
+/** The commands that read what the `file:line` lines of a Slurm configuration include. */
+function includeCommands(config: ClusterConfig, stdout: string): readonly ReadCommand[] {
+  const includeOf = slurmInclude(slurmClusterName(config));
+  return [...linesByFile(stdout)]
+    .flatMap(([file, lines]) => lines.flatMap((text) => includeOf({file, text}) ?? []))
+    .map((path) => slurmConfCommand(config.slurm, grepTargets(path)));
 }
 
 /** Concurrent probes batch their units into one command. Any combination of the catalog's units is allowed. */

@@ -96,8 +96,12 @@ class ReadSession {
     const {reader} = this.#connection;
     const {id} = request;
     switch (request.ask) {
-      case 'look':
-        return {id, kind: 'output', output: await reader.read(this.#policy.look(request.argv), signal)};
+      case 'look': {
+        const command = this.#policy.look(request.argv);
+        const output = await reader.read(command, signal);
+        this.#policy.followIncludes(command, output.stdout);
+        return {id, kind: 'output', output};
+      }
       case 'query':
         this.#policy.query(request.sql);
         return {id, kind: 'rows', rows: await reader.query(request.sql, signal)};
