@@ -97,7 +97,15 @@ export const appsSchema = z.strictObject({
     ),
   domain: domainName
     .optional()
-    .describe('Give each session its own host name below this domain. *.DOMAIN must resolve to the VIP.'),
+    .describe(
+      'Give each session its own host name below this domain. *.DOMAIN must resolve to the VIP. Apps that serve web pages, such as jupyter, need it.',
+    ),
+  accept_port_reuse: z
+    .boolean()
+    .optional()
+    .describe(
+      'Offer apps that serve web pages without domain. A tab that stays open can then control a later session at the same port. Default: false.',
+    ),
   images: z
     .string()
     .regex(/^(\/[\w.-]+)+$/)

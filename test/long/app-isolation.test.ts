@@ -65,7 +65,7 @@ beforeAll(async () => {
   site.edit((file) => {
     for (const [key, value] of Object.entries({
       packages: {offline: 'bundle'},
-      'web.apps': {built_in: ['jupyter']},
+      'web.apps': {built_in: ['jupyter'], accept_port_reuse: true},
       'web.rate_limits': {general: 200, api: 200},
       'nodes.compute_nodes.0.node_type': 'viz',
       'nodes.compute_nodes.0.cpus': 16,

@@ -5,6 +5,7 @@ import type {ClusterConfig} from '../../config/schema.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import {serviceTable} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
+import {withheldAppFindings} from '../../core/web/app-isolation.ts';
 import {sessionPackages} from '../../core/web/apps.ts';
 import {webServices} from '../../core/web/services.ts';
 import {word} from '../../text/cells.ts';
@@ -66,7 +67,7 @@ function planWeb(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       ...fingerprintSteps('web-ready', config),
       ...appSteps(snapshot, config),
     ],
-    notes: grafanaNotes(snapshot, config),
+    notes: [...grafanaNotes(snapshot, config), ...withheldAppFindings(config.web.apps)],
     decidedBy: {services: webServices.map(({name}) => name).join(' ')},
   };
 }

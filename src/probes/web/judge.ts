@@ -11,6 +11,7 @@ import {notAsked} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {isRunning} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
+import {withheldAppFindings} from '../../core/web/app-isolation.ts';
 import {alertChannelCheck} from '../../core/web/services.ts';
 import {word} from '../../text/cells.ts';
 import {t} from '../../text/phrases.ts';
@@ -47,6 +48,7 @@ export function judgeWeb(input: JudgeInput): ServiceJudgement {
     ...judgeAcrossControllers(input, hosts),
     ...judgeAlertChannels(hosts),
     ...judgeCertificateNames(input.config, read),
+    ...(read.length > 0 ? withheldAppFindings(input.config.web.apps) : []),
   ];
   const {cells, lost} = serviceCells<WebFacts, WebHost>(input, {
     service: 'web',

@@ -40,6 +40,16 @@ export const webMessages = defineMessages({
     en: 'nginx on {host} is running but fails its health check: {why}',
     ko: '{host}의 nginx가 실행 중이지만 상태 점검에 실패합니다: {why}',
   },
+  AppsNeedDomain: withAdvice({
+    en: [
+      'Users cannot start {apps}, because a browser separates the web pages of sessions reliably only by host name. Running sessions continue.',
+      'Set web.apps.domain, or remove these apps from web.apps. If the site has no DNS, web.apps.accept_port_reuse: true offers them with weaker isolation. Then run hpcha-tui setup.',
+    ],
+    ko: [
+      '브라우저는 호스트 이름으로만 세션의 웹 페이지를 확실히 분리하므로 사용자가 {apps} 앱을 시작할 수 없습니다. 실행 중인 세션은 유지됩니다.',
+      'web.apps.domain을 지정하거나 web.apps에서 이 앱을 제거하십시오. DNS가 없는 사이트에서는 web.apps.accept_port_reuse: true로 더 약한 격리를 받아들이고 제공할 수 있습니다. 그런 다음 hpcha-tui setup을 실행하십시오.',
+    ],
+  }),
   WebCertificateMissing: {
     en: '{host} has no readable TLS certificate for the portal',
     ko: '{host}에 읽을 수 있는 포털 TLS 인증서가 없습니다',

@@ -4,6 +4,8 @@ import {definePhrases} from '../../core/message-catalogue.ts';
 
 export const actionsWebPhrases = definePhrases(() => ({
   "print the fingerprint of the portal's CA, for users to compare": '사용자가 대조할 포털 CA 지문 출력',
+  'it serves web pages, for which the administrator must set web.apps.domain':
+    '웹 페이지를 제공하는 앱이므로 관리자가 web.apps.domain을 지정해야 합니다',
   'write the password of the dumps': '덤프 비밀번호 기록',
   'send a test alert': '테스트 알림 보내기',
   '--hours {hours}: must be from 0 to 720': '--hours {hours}: 0~720을 입력하십시오',

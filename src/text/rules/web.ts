@@ -33,6 +33,10 @@ export const webRules = {
     en: 'Warning if nginx is running and its own health endpoint does not return 200.',
     ko: '경고: nginx는 실행 중이나 자체 상태 엔드포인트가 200을 반환하지 않는 경우.',
   },
+  AppsNeedDomain: {
+    en: 'Warning if web.apps has an app that serves web pages, and neither domain nor accept_port_reuse.',
+    ko: '경고: web.apps에 웹 페이지를 제공하는 앱이 있는데 domain과 accept_port_reuse가 모두 없는 경우.',
+  },
   WebCertificateMissing: {
     en: 'Warning if no certificate could be read from the path that nginx uses.',
     ko: '경고: nginx가 사용하는 경로에서 인증서를 읽지 못한 경우.',

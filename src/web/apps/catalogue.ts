@@ -10,7 +10,9 @@ import {programText} from '../../assets.ts';
 import {type App, appNameSchema, parseApp} from '../../config/app-schema.ts';
 import {parseJobId} from '../../core/slurm-job.ts';
 import {includesRole} from '../../core/web/accounts.ts';
+import {offersPages} from '../../core/web/app-isolation.ts';
 import {appDirectories} from '../../core/web/apps.ts';
+import {t} from '../../text/phrases.ts';
 import {cleanText} from '../../transport/output.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import type {AsRequestOf} from '../helpers/as/protocol.ts';
@@ -69,6 +71,9 @@ export async function readCatalogue(
     if (!appNameSchema.safeParse(id).success) broken.push({file, fault: 'name: A-Z a-z 0-9 _ . -'});
     else if ('fault' in app) {
       broken.push({file, ...app});
+      offers.delete(id);
+    } else if (app.serve === 'http' && !offersPages(apps)) {
+      broken.push({file, fault: t('it serves web pages, for which the administrator must set web.apps.domain')});
       offers.delete(id);
     } else offers.set(id, offered(id, app));
   }

@@ -88,7 +88,8 @@ describe.runIf(canBrowse).each([
     debianProgram('/usr/bin/python3', ['python3']);
     const port = await freePorts(12);
     [portal, shared] = [`https://hpc.localhost:${port}`, `https://hpc.localhost:${port + 1}`];
-    const addressing = {port: port + 1, session_ports: {first: port + 2, last: port + 11}, ...(domain && {domain})};
+    const isolation = domain === undefined ? {accept_port_reuse: true} : {domain};
+    const addressing = {port: port + 1, session_ports: {first: port + 2, last: port + 11}, ...isolation};
     const own = {
       results: {...example, on: 'controller'},
       notebook: {title: 'Notebook', serve: 'http', on: 'controller', script: notebookScript},

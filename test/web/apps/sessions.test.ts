@@ -82,6 +82,7 @@ describe.runIf(asRoot)('apps', {timeout: 60_000}, () => {
       apps: {
         ...appsSchema.parse({
           max_sessions: 1,
+          accept_port_reuse: true,
           idle_minutes: 1,
           own: {echo: {title: 'Echo', serve: 'http', on: 'controller', script: echo}},
         }),
