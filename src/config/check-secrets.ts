@@ -3,7 +3,7 @@
 import type {Text} from '../core/message.ts';
 import {t} from '../text/phrases.ts';
 import {controllersWith} from './hosts.ts';
-import type {KeyPath, Report} from './message.ts';
+import type {ConfigMessage, KeyPath, Report} from './message.ts';
 import {secretValues} from './public-config.ts';
 import type {ClusterConfig} from './schema.ts';
 
@@ -42,17 +42,36 @@ export function checkSecrets(config: ClusterConfig, report: Report): void {
 }
 
 /**
- * The values in our template and in the legacy scripts' example. They are dangerous because the portal's signing key is
- * derived from such a secret and the cluster name.
+ * The values in the legacy scripts' example. A public value is dangerous also because the portal's signing key is
+ * derived from a secret and the cluster name.
  */
-const placeholder = /^(change-me|your_\w+)$/;
+const legacyPlaceholder = /^your_\w+$/;
+
+/** The values in our template and in the manual. Unlike the legacy ones, no migrated cluster depends on them. */
+const ownPlaceholder = /^(change-me|generated-value-\d+|a-long-random-password|choose-a-password|your-[a-z-]+)$/;
+
+/** Other commands still load the file, so that a cluster with such a password can be operated and can rotate it. */
+export function rejectPlaceholders(config: ClusterConfig, report: Report): void {
+  reportPlaceholders(config, [ownPlaceholder], 'error', report);
+}
 
 export function checkPlaceholders(config: ClusterConfig, report: Report): void {
-  const names = [...secretValues(config)].filter(([, value]) => placeholder.test(value.reveal())).map(([name]) => name);
+  reportPlaceholders(config, [ownPlaceholder, legacyPlaceholder], 'warning', report);
+}
+
+function reportPlaceholders(
+  config: ClusterConfig,
+  patterns: readonly RegExp[],
+  level: ConfigMessage['level'],
+  report: Report,
+): void {
+  const names = [...secretValues(config)]
+    .filter(([, value]) => patterns.some((pattern) => pattern.test(value.reveal())))
+    .map(([name]) => name);
   if (names.length === 0) return;
   const hint = t('replace them; anyone who knows these values can gain administrator access');
   report(
-    'warning',
+    level,
     ['environment'],
     t('these secrets still have the publicly known example value: {names}', {names: names.join(', ')}),
     hint,

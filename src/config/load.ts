@@ -11,6 +11,7 @@ import {t} from '../text/phrases.ts';
 import {acceptForms} from './accepted-forms.ts';
 import {checkCluster} from './check-cluster.ts';
 import {isAboutNodesOption} from './check-partition-nodes.ts';
+import {rejectPlaceholders} from './check-secrets.ts';
 import {isAboutSlurmAccounts} from './check-slurm-accounts.ts';
 import {shapeMessages} from './fault-messages.ts';
 import type {FileText} from './file-text.ts';
@@ -96,8 +97,8 @@ export async function reviewFile(path: string, env: Variables, options: ReviewOp
   const review = reviewConfig(path, edited ?? text, env);
   const {config, source} = review;
   const encodingProblems = source === undefined ? [] : encodingMessages(path, encoding, source);
-  const overridden = mustBeDeployable && source !== undefined ? overriddenVariableMessages(source, env) : [];
-  const messages = [...encodingProblems, ...review.messages, ...overridden].map(
+  const beforeDeployment = mustBeDeployable ? deploymentMessages(review, env) : [];
+  const messages = [...encodingProblems, ...review.messages, ...beforeDeployment].map(
     (message): ConfigMessage =>
       !mustBeDeployable && config !== undefined && isAboutNodesOption(message)
         ? {...message, level: 'warning'}
@@ -120,6 +121,13 @@ export async function reviewFile(path: string, env: Variables, options: ReviewOp
     });
   }
   return {...review, messages, config: withLocalPaths(config, dirname(path)), source};
+}
+
+function deploymentMessages({config, source}: ConfigReview, env: Variables): readonly ConfigMessage[] {
+  if (config === undefined || source === undefined) return [];
+  const messages = [...overriddenVariableMessages(source, env)];
+  rejectPlaceholders(config, (level, path, what, hint) => messages.push(messageAt(source, path, level, what, hint)));
+  return messages;
 }
 
 /** One warning stands for all of them, because every command prints it. `config check` lists them individually. */

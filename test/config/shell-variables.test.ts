@@ -1,4 +1,5 @@
-// A shell variable takes precedence over the file, and `config check` and plans say so.
+// A shell variable takes precedence over the file, and `config check` and plans say so. `config check` also rejects
+// a password from an example.
 
 import {mkdtempSync, rmSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
@@ -38,3 +39,12 @@ it.each([
 ])('a shell variable with %s is not reported', async (_, written, REDIS_PASSWORD) => {
   expect((await loadConfig(fileWith(written), {REDIS_PASSWORD})).shellVariables).toEqual([]);
 });
+
+it.each(['generated-value-1', 'change-me', 'a-long-random-password'])(
+  'config check rejects the password %s, and other commands warn of it',
+  async (password) => {
+    const path = fileWith(password);
+    await expect(reviewFile(path, {}, {mustBeDeployable: true})).rejects.toThrow(/example value: redis\.password/);
+    expect((await loadConfig(path, {})).warnings).toMatchObject([{level: 'warning', key: 'environment'}]);
+  },
+);

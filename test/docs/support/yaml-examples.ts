@@ -30,7 +30,10 @@ export function yamlProblems(example: string): readonly string[] {
   const isCompleteFile = 'cluster' in value && 'nodes' in value;
   const file = isCompleteFile ? example : stringify(merge(smallestCluster, value));
   const {messages, translation} = reviewConfig('example.yaml', file, {});
-  const problems = messages.map(({key, what}) => `${key}: ${String(what)}`);
+  // The reader replaces an example's passwords, and `config check` insists on that.
+  const problems = messages
+    .map(({key, what}) => `${key}: ${String(what)}`)
+    .filter((text) => !text.includes('publicly known example value'));
   return translation === undefined ? problems : [...problems, 'the example uses keys of the shell scripts'];
 }
 
