@@ -57,3 +57,28 @@ it('restores 5,000 queued jobs, the demanding database and files, after a power 
   await expect.poll(async () => (await site.lab.ssh('node001', 'cat /tmp/ran')).stdout, {timeout: 90_000}).toBe('4321');
   await site.calm();
 });
+
+it('restores the queue and the secrets from a dump alone, and job IDs continue', async () => {
+  const submit = async () =>
+    Number(await site.on('node001', 'sbatch --parsable -H -o /dev/null -D /tmp --mem 10 --wrap true'));
+  const lastJob = await submit();
+  const savedUntil = async () => JSON.parse(await site.on('server1', 'cat /run/hpcha-slurm/store.json')).head.nextJobId;
+  await expect.poll(savedUntil, {timeout: 60_000, interval: 1000}).toBeGreaterThan(lastJob);
+  await site.run('backup');
+  const dumps = '/var/backups/hpcha/server1';
+  const name = await site.on('server1', `ls ${dumps} | grep Z$ | tail -n 1`);
+  const mungeKey = () => site.on('node001', 'sha256sum /etc/munge/munge.key');
+  const key = await mungeKey();
+  await site.on('server1', `tar -c -C ${dumps} ${name} | ssh root@${site.net}.202 'cat >/srv/dump.tar'`);
+
+  for (const host of [...controllers, 'node001']) await site.reinstall(host);
+  await trustSnapshotStore(site);
+  await site.on('server1', `mkdir -p ${dumps}; ssh root@${site.net}.202 cat /srv/dump.tar | tar -x -C ${dumps}`);
+  site.edit((file) => file.set('backup', {password: 'kept in the safe'}));
+  await site.run(`restore --all --from ${name}`);
+
+  expect(await mungeKey()).toBe(key);
+  expect(await site.on('node001', `squeue -h -j ${lastJob} -o %T`)).toBe('PENDING');
+  expect(await submit()).toBeGreaterThan(lastJob);
+  await site.calm();
+});

@@ -1,102 +1,54 @@
-// Plans `restore --all`, which rebuilds the whole cluster on new hosts from a snapshot.
+// Plans `restore --all`, which rebuilds the whole cluster on new hosts from a snapshot, or from a dump that it names.
 
-import {controllersWith, isController} from '../../config/hosts.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Argv} from '../../core/argv.ts';
 import type {PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
-import {runAlways, shellProgram, verifyCommand} from '../command-operations.ts';
+import {exitsZero, runAlways, shellProgram, verifyCommand} from '../command-operations.ts';
 import {criticalFinding} from '../common-findings.ts';
-import {extendSetup} from '../extension-points.ts';
-import {knownVolume} from '../glusterfs/volume-shape.ts';
-import {backupDirectory, backupScript} from '../mariadb/backup-files.ts';
+import {backupDirectory, backupNamePattern, backupScript} from '../mariadb/backup-files.ts';
 import {fetchedBackup} from '../mariadb/restore.ts';
-import {withOfflineBundle} from '../offline-bundle.ts';
 import {inSequence, noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
-import {plannedComputeNodes} from '../platform.ts';
-import {progressMarkers, removeProgressMarkers, runOnce} from '../progress-markers.ts';
-import {allPhases, planSetup} from '../setup.ts';
+import {removeProgressMarkers} from '../progress-markers.ts';
+import {step} from '../step.ts';
 import {snapshotTimeoutMs} from './backup.ts';
 import {archiveProgram, installArchiveTools, restoreMarker, snapshotHosts} from './deploy.ts';
-import type {Context} from './restore.ts';
-import {readSnapshotId, snapshotName} from './restore.ts';
+import {planRecovery, restoreStep} from './recovery.ts';
+import {type Context, readSnapshotId, snapshotName} from './restore.ts';
+import {planRestoreFromDump} from './restore-from-dump.ts';
 
-/** This takes two runs, because the cluster's secrets must be restored before `setup` would generate new ones. */
 export function planClusterRestore(context: Context): PlanResult {
-  const {snapshot, config, input} = context;
+  const {config, input} = context;
+  if (backupNamePattern.test(String(input['from']))) return planRestoreFromDump(context, String(input['from']));
   const from = readSnapshotId(input);
   const hosts = snapshotHosts(config);
   const [first] = hosts;
-  if (first === undefined) return {kind: 'refusal', findings: [criticalFinding('BackupNoRepository', {})]};
-  const setup = planSetup({...context, input: allPhases}, restoreMarker);
-  if (setup.kind !== 'plan') return setup;
-  const planFields = {
-    ...setup.plan,
-    action: 'restore',
-    title: t('restore {database} from {name}', {database: config.cluster.name, name: snapshotName(from)}),
-    danger: 'disruptive',
-    mayLose: t('Nothing, because these hosts hold no cluster yet. Jobs that were pending in the snapshot will run.'),
-  } as const;
-  const restoreStep = (on: HostName, what: string, argv: Argv = [archiveProgram, what]) => ({
+  if (first === undefined) return {kind: 'refusal', findings: [criticalFinding('RestoreNoSource', {})]};
+  const title = t('fetch the snapshot');
+  const fetch = hosts.map((on) => ({
     on,
-    title: t('restore {database}', {database: what}),
-    operation: runOnce(what, argv),
+    title,
+    ...runAlways([archiveProgram, 'fetch', from]),
     timeoutMs: snapshotTimeoutMs,
-  });
-  if (hosts.every((host) => progressMarkers(snapshot, host).includes(restoreMarker))) {
-    const data = stageFragment('restore-data', t('restore the data'), [
-      restoreStep(first, 'files'),
-      restoreStep(first, 'databases', [backupScript, 'restore-with-accounts', 'fetched']),
+  }));
+  return planRecovery(context, {
+    title: t('restore {database} from {name}', {database: config.cluster.name, name: snapshotName(from)}),
+    mayLose: t('Nothing, because these hosts hold no cluster yet. Jobs that were pending in the snapshot will run.'),
+    marker: restoreMarker,
+    hosts,
+    fetch: inSequence(installArchiveTools(config, hosts, []), stageFragment('archive-fetch', title, fetch)),
+    restoreSecrets: [archiveProgram, 'secrets'],
+    beforeSetup: requireFetched(first, from, config),
+    data: [
+      restoreStep(first, 'files', [archiveProgram, 'files']),
+      restoreStep(first, 'databases', [backupScript, 'restore-with-accounts', fetchedBackup]),
       ...(['redis', 'slurm'] as const)
         .filter((service) => controllersWith(config, service).length > 0)
         .map((service) => restoreStep(first, service, [archiveProgram, service, '--if-present'])),
-    ]);
-    return {
-      kind: 'plan',
-      plan: {
-        ...planFields,
-        ...inSequence(
-          requireFetched(first, from, config),
-          extendSetup(setup.plan, config, {beforeClientsStart: data}),
-          removeProgressMarkers(hosts),
-        ),
-      },
-    };
-  }
-  if (setup.plan.decidedBy['mariadb.row'] !== 'B7' || knownVolume(snapshot, config) !== undefined)
-    return {kind: 'refusal', findings: [criticalFinding('RestoreNotBare', {})]};
-  return withOfflineBundle(
-    {
-      ...planFields,
-      continues: true,
-      notes: [],
-      ...inSequence(
-        installArchiveTools(config, hosts, []),
-        stageFragment(
-          'archive-fetch',
-          t('fetch the snapshot'),
-          hosts.map((on) => ({
-            on,
-            title: t('fetch the snapshot'),
-            ...runAlways([archiveProgram, 'fetch', from]),
-            timeoutMs: snapshotTimeoutMs,
-          })),
-        ),
-        detachLostVolume(context),
-        stageFragment(
-          'restore-secrets',
-          t('restore {database}', {database: 'secrets'}),
-          hosts.map((on) => ({
-            ...restoreStep(on, 'secrets'),
-            operation: runOnce(restoreMarker, [archiveProgram, 'secrets']),
-          })),
-        ),
-      ),
-    },
-    snapshot,
-    config,
-  );
+    ],
+    afterSetup: cleanUp(hosts, config),
+  });
 }
 
 /** A resumed recovery continues with the snapshot that its first run has fetched, whatever `--from` says now. */
@@ -108,22 +60,13 @@ function requireFetched(on: HostName, from: string, config: ClusterConfig): Plan
   return stageFragment('restore-fetched', title, [{on, title, operation}]);
 }
 
-/**
- * A compute node that survived still has the lost volume mounted. Its client rejects the new volume, whose ID differs,
- * so jobs would start there without their files. The unmount is lazy, because old jobs may have files open.
- */
-function detachLostVolume({snapshot, config}: Context): PlanFragment {
-  const path = config.storage.gluster.mount_point;
-  const title = t('unmount the volume');
-  const operation = {
-    kind: 'exec',
-    argv: ['umount', '--lazy', '--no-canonicalize', path],
-    unless: {argv: ['grep', '-qF', ` ${path} fuse.glusterfs `, '/proc/mounts'], expect: {kind: 'exit', codes: [1]}},
-  } as const;
-  const nodes = plannedComputeNodes(snapshot, config).filter((node) => !isController(config, node));
-  return stageFragment(
-    'restore-unmount',
-    title,
-    nodes.map(({hostname}) => ({on: hostname, title, operation})),
-  );
+/** The fetched snapshot has the secrets unencrypted. A resumed recovery needs it, so the markers go first. */
+function cleanUp(hosts: readonly HostName[], config: ClusterConfig): PlanFragment {
+  const {stages, steps} = removeProgressMarkers(hosts);
+  const deletions = steps.map(({stage, on}) => {
+    const path = `${backupDirectory(config, on)}/${fetchedBackup}`;
+    const operation = {kind: 'exec', argv: ['rm', '-r', path], unless: exitsZero(['test', '!', '-e', path])} as const;
+    return step({stage, on, title: t('delete the fetched snapshot'), operation});
+  });
+  return {stages, steps: [...steps, ...deletions]};
 }

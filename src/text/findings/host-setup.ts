@@ -182,6 +182,16 @@ export const hostSetupMessages = defineMessages({
       '인터넷이 없다면 먼저 hpcha-tui bundle을 실행하십시오.',
     ],
   }),
+  RestoreNoSource: refusal({
+    en: [
+      'The configuration has no backup.repository, and no dump was named.',
+      'Add the repository, or copy a dump to the backup directory of a new controller and name it with --from.',
+    ],
+    ko: [
+      '설정에 backup.repository가 없고 덤프도 지정되지 않았습니다.',
+      '저장소를 설정에 추가하거나, 새 컨트롤러의 백업 디렉터리에 덤프를 복사한 뒤 --from으로 지정하십시오.',
+    ],
+  }),
   HostsDropped: refusal({
     en: [
       'The cluster has {hosts}, which the configuration file lacks. The file may be an older copy.',

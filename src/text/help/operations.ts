@@ -49,8 +49,8 @@ export const operationsHelp: HelpTable = {
     summary: {en: 'restore databases, files or the whole cluster', ko: '데이터베이스, 파일 또는 클러스터 전체 복원'},
     inputs: {
       '--all': {
-        en: 'rebuild the whole cluster on freshly installed hosts from backup.repository',
-        ko: '새로 설치한 서버에 backup.repository로 클러스터 전체를 복원',
+        en: 'rebuild the whole cluster on freshly installed hosts from backup.repository, or from the dump that --from names',
+        ko: '새로 설치한 서버에 backup.repository 또는 --from으로 지정한 덤프로 클러스터 전체를 복원',
       },
     },
     examples: [

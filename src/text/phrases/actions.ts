@@ -18,6 +18,9 @@ export const actionsPhrases = definePhrases(() => ({
   'run the checks that precede any change': '변경 전 사전 점검',
   'check for foreign Redis data and foreign owners of the VIP':
     '다른 Redis 데이터나 VIP를 쓰는 다른 호스트가 없는지 확인',
+  'delete the fetched snapshot': '가져온 스냅샷 삭제',
+  "A dump has no users' files, so the volume starts empty. Jobs that were pending at the time of the dump will run.":
+    '덤프에는 사용자 파일이 없으므로 볼륨은 비어 있는 상태로 시작합니다. 덤프 시점에 대기 중이던 작업은 실행됩니다.',
   'the host was not probed': '호스트를 조회하지 않음',
   'drill {drill} on {host}: {title}': '훈련 {drill}, 대상 {host}: {title}',
   'it is not a controller of this cluster': '이 클러스터의 컨트롤러가 아님',
