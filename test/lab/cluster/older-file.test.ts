@@ -60,11 +60,11 @@ it('setup refuses a file that lacks the busy node and has the passwords from bef
 });
 
 it('setup states the loss of the partition in which the job runs, and stops before its first change', async () => {
-  const {exitCode, stdout} = await setupWith((file) => {
+  const {exitCode, stdout, stderr} = await setupWith((file) => {
     file.setIn(['slurm', 'partitions'], [{name: 'earlier', default: true}]);
     file.setIn(['network', 'trusted'], [`${String(file.getIn(['network', 'vip'])).replace(/\d+$/, '250')}`]);
   });
-  expect(stdout).toMatch(/what may be lost: The file lacks or disables .*slurm\.partitions\[normal\]/);
-  expect(stdout).toContain('Slurm would kill the jobs in these partitions');
+  expect(stderr).toMatch(/what may be lost: The file lacks or disables .*slurm\.partitions\[normal\]/);
+  expect(stdout, stderr).toContain('Slurm would kill the jobs in these partitions');
   expect([exitCode, stdout]).toEqual([1, expect.stringMatching(/\b0 changed/)]);
 });
