@@ -2,6 +2,7 @@
 // it.
 
 import {unreachableWithBmc} from '../cluster/powered-off.ts';
+import {withReplicaCount} from '../cluster/replica-count.ts';
 import type {ActionInput} from '../core/action-form.ts';
 import type {PlanResult} from '../core/plan.ts';
 import type {HostName} from '../core/service.ts';
@@ -79,6 +80,8 @@ export type Planner = {
   readonly needs: readonly ProbeId[];
   /** Whether the plan compares the configuration with `deployed`. Every plan with the stages of `setup` does. */
   readonly needsDeployed?: true;
+  /** Whether the plan may create a brick, and so needs `brickMounts`. */
+  readonly needsBrickMounts?: true;
   /** Whether the plan for this input needs `resticListing` in its snapshot. */
   needsResticListing?(input: ActionInput): boolean;
   /** Whether the plan for this input may stop a database server, and so needs `stalledDatabases` in its snapshot. */
@@ -102,6 +105,8 @@ export function planner<Input>(
   return {needs, plan: (context) => plan({...context, input: read(context.input)})};
 }
 
+const setupReadings = {needsDeployed: true, needsBrickMounts: true} as const;
+
 /**
  * The actions in the menus (`ActionId`), and those that only a command can start, because they take several runs or
  * edit the configuration file.
@@ -124,8 +129,8 @@ const planners: Readonly<
   'first-contact': planner(firstContactNeeds, readFirstContact, planFirstContact),
   acknowledge: {needs: acknowledgeNeeds, plan: planAcknowledge},
   undo: {needs: undoNeeds, plan: (context) => planUndo(context, context.run)},
-  phases: {...planner(setupNeeds, readRange, planSetup), needsDeployed: true},
-  adopt: {needs: adoptNeeds, needsDeployed: true, plan: planAdopt},
+  phases: {...planner(setupNeeds, readRange, planSetup), ...setupReadings},
+  adopt: {needs: adoptNeeds, ...setupReadings, plan: planAdopt},
   stop: {...planner(planningProbes, readStop, planStop), needsStalledDatabases: () => true},
   drill: planner(drillNeeds, readDrill, planDrill),
   test: planner(testNeeds, readTest, planTest),
@@ -139,7 +144,7 @@ const planners: Readonly<
     ({generation}) => (typeof generation === 'string' && generation !== '' ? {generation} : {}),
     planRestoreState,
   ),
-  'move-slurm-state': {needs: setupNeeds, needsDeployed: true, plan: planMoveState},
+  'move-slurm-state': {needs: setupNeeds, ...setupReadings, plan: planMoveState},
   'acknowledge-lost-jobs': {needs: ['reach', 'slurm'], plan: planAcknowledgeLostJobs},
   'align-primary': planner(alignNeeds, readTarget, planAlign),
   maintenance: {...planner(maintenanceNeeds, readMaintenance, planMaintenance), needsStalledDatabases: () => true},
@@ -151,11 +156,10 @@ const planners: Readonly<
   },
   'heal-gluster': planner(glusterNeeds, ({full}) => ({full: full === true}), planHeal),
   'settle-gluster-entry': planner(glusterNeeds, readEntry, planSettleEntry),
-  'replace-brick': planner(
-    glusterNeeds,
-    ({host}) => ({host: requiredText('replace-brick', 'host', host)}),
-    planReplaceBrick,
-  ),
+  'replace-brick': {
+    needsBrickMounts: true,
+    ...planner(glusterNeeds, ({host}) => ({host: requiredText('replace-brick', 'host', host)}), planReplaceBrick),
+  },
   'slurm-node': planner(slurmCommandNeeds, readNodeInput, planNodes),
   'slurm-job': planner(slurmCommandNeeds, readJobsInput, planJobs),
   'slurm-reservation': planner(slurmCommandNeeds, readReservationInput, planReservation),
@@ -172,15 +176,15 @@ const planners: Readonly<
         ? planRestoreFromSnapshot(context, readRestore({...context.input, from: ''}).database)
         : planRestore({...context, input: readRestore(context.input)}),
   },
-  'restore-cluster': {needs: setupNeeds, needsDeployed: true, plan: planClusterRestore},
+  'restore-cluster': {needs: setupNeeds, ...setupReadings, plan: planClusterRestore},
   node: {
     ...planner([...setupNeeds, 'slurmCluster'], readMembershipInput, planMembershipChange),
-    needsDeployed: true,
+    ...setupReadings,
     needsStalledDatabases: () => true,
   },
   upgrade: {
     ...planner([...setupNeeds, 'slurmCluster'], readUpgrade, planUpgrade),
-    needsDeployed: true,
+    ...setupReadings,
     needsStalledDatabases: () => true,
   },
   rotate: {...planner(rotateNeeds, readRotate, planRotateOnAllHosts), needsDeployed: true},
@@ -196,7 +200,12 @@ const planners: Readonly<
 export function plannerOf(id: string): Planner {
   const found = Object.entries(planners).find(([name]) => name === id)?.[1];
   if (found !== undefined)
-    return {...found, plan: withPastRunBlockers(id, (context) => withUniqueIds(found.plan(context)))};
+    return {
+      ...found,
+      plan: withPastRunBlockers(id, (context) =>
+        withUniqueIds(found.plan({...context, config: withReplicaCount(context)})),
+      ),
+    };
   throw inputError(
     id,
     t('unknown action {action}', {action: id}),

@@ -11,6 +11,7 @@ import {t} from '../text/phrases.ts';
 import type {ActionContext} from './action.ts';
 import {checkSftpHostKey} from './archive/host-key.ts';
 import {planDegradedStart} from './degraded-start.ts';
+import {brickDiskNotes} from './glusterfs/brick-disks.ts';
 import {handEditFindings, handEdits} from './hand-edits.ts';
 import {preparePhase} from './host/deploy.ts';
 import {hostnames} from './hostnames.ts';
@@ -78,7 +79,8 @@ export function planPhases(context: SetupContext): PlanResult {
     .flatMap(({part}) => (part.kind === 'refusal' ? part.findings : []))
     .filter((finding) => !isOverridden(finding, overrides));
   if (blockers.length > 0) return {kind: 'refusal', findings: sortFindings(blockers)};
-  const plan = buildPlan(context, parts, [...outdated.accepted, ...platformNotes(snapshot, config)]);
+  const diskNotes = servicesIn(input).includes('glusterfs') ? brickDiskNotes(context) : [];
+  const plan = buildPlan(context, parts, [...outdated.accepted, ...diskNotes, ...platformNotes(snapshot, config)]);
   return withOfflineBundle(withLossesStated(plan, context), snapshot, config);
 }
 

@@ -2,6 +2,7 @@
 
 import {drainEffects} from '../actions/drain-effects.ts';
 import {maintenanceNeeds} from '../actions/maintenance.ts';
+import {withReplicaCount} from '../cluster/replica-count.ts';
 import {collect} from '../monitor/collect.ts';
 import {withStalledDatabases} from '../monitor/follow-galera.ts';
 import {verdictText} from '../text/commands.ts';
@@ -20,7 +21,7 @@ export async function runCanStop(io: CliIo, options: CommandOptions, host: strin
     const {config} = loaded;
     const deps = {config, transport, now: () => Date.now()};
     const snapshot = await withStalledDatabases(await collect(maintenanceNeeds, deps, io.signal), deps, io.signal);
-    const effects = drainEffects(snapshot, config, host);
+    const effects = drainEffects(snapshot, withReplicaCount({snapshot, config}), host);
     const outages = effects.filter(({level}) => level === 'critical');
     const withoutTolerance = effects.filter(({level}) => level === 'warning');
     const exitCode = outages.length > 0 ? 2 : withoutTolerance.length > 0 ? 1 : 0;

@@ -5,6 +5,8 @@ import {defaultCompareAt} from '../core/galera-comparison.ts';
 import {databaseOptions, redisOptions} from './site-schema.ts';
 import {plainName, secret, sharedPath, timeOfDayOrOff} from './value-schemas.ts';
 
+export const defaultReplicaCount = 3;
+
 export const glusterSchema = z.strictObject({
   volume_name: plainName
     .refine((name) => name !== 'all', 'a name other than all, which is reserved by Gluster')
@@ -14,9 +16,10 @@ export const glusterSchema = z.strictObject({
     .int()
     .min(1)
     .max(16)
-    .default(3)
+    .optional()
+    .meta({default: defaultReplicaCount})
     .describe(
-      'Number of data replicas. The bricks are placed on the controllers with the highest priorities. With nodes.witness, it is always 2.',
+      'Number of data replicas. The bricks are placed on the controllers with the highest priorities. Without this key, a new volume on five or more controllers gets 5. With nodes.witness, it is always 2.',
     ),
   arbiter: z
     .boolean()

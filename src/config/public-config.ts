@@ -19,7 +19,12 @@ const asRanges = memoizeByObject((nodes: ClusterConfig['nodes']['compute_nodes']
 /** JSON with the structure of the YAML file, without any secret and without the BMCs. Ends with a newline. */
 export function publicConfigText(config: ClusterConfig): string {
   const text = JSON.stringify(
-    {...config, power: undefined, nodes: {...config.nodes, compute_nodes: asRanges(config.nodes.compute_nodes)}},
+    {
+      ...config,
+      power: undefined,
+      isReplicaCountOpen: undefined,
+      nodes: {...config.nodes, compute_nodes: asRanges(config.nodes.compute_nodes)},
+    },
     function (this: Record<string, unknown>, key: string, value: unknown) {
       // `value` has already been through Secret.toJSON, but the parent object still has the Secret itself.
       return this[key] instanceof Secret ? undefined : value;

@@ -3,6 +3,7 @@
 import type * as z from 'zod';
 import {Secret} from '../core/secret.ts';
 import {managedServices} from '../core/service.ts';
+import {defaultReplicaCount} from './data-schema.ts';
 import {isSameHost} from './hosts.ts';
 import {addressesInRange, expandNodeRange} from './node-range.ts';
 import {servicesSchema} from './nodes-schema.ts';
@@ -34,6 +35,10 @@ export function resolveConfig(parsed: Parsed, real: Readonly<Record<string, stri
   const auth = rest.database.auth_password ?? fromEnvironment(environmentDefaults['database.auth_password'])?.value;
   const jwt = rest.web.jwt_secret ?? fromEnvironment(environmentDefaults['web.jwt_secret'])?.value;
   const grafana = rest.web.grafana_password ?? fromEnvironment(environmentDefaults['web.grafana_password'])?.value;
+  const {volume_name, replica_count, ...layout} = rest.storage.gluster;
+  const gluster = {volume_name, replica_count: replica_count ?? defaultReplicaCount, ...layout};
+  const isReplicaCountOpen =
+    replica_count === undefined && !nodes.witness && controllers.filter(({services}) => services.glusterfs).length >= 5;
   return {
     ...rest,
     slurm: {
@@ -47,9 +52,8 @@ export function resolveConfig(parsed: Parsed, real: Readonly<Record<string, stri
       ...(jwt === undefined ? {} : {jwt_secret: jwt}),
       ...(grafana === undefined ? {} : {grafana_password: grafana}),
     },
-    ...(nodes.witness && {
-      storage: {...rest.storage, gluster: {...rest.storage.gluster, replica_count: 2, arbiter: true}},
-    }),
+    storage: {...rest.storage, gluster: nodes.witness ? {...gluster, replica_count: 2, arbiter: true} : gluster},
+    ...(isReplicaCountOpen && {isReplicaCountOpen}),
     nodes: {
       controllers,
       ...(nodes.witness && {witness: {hostname: nodes.witness.hostname, ...addressesInRange(nodes.witness, 0)}}),

@@ -112,6 +112,12 @@ export const clusterSchema = z.strictObject({
         .describe(
           'The home directories are backed up by other means, or need no backup. status then does not warn that the snapshots lack them. Default: false.',
         ),
+      brick_on_system_disk: z
+        .boolean()
+        .optional()
+        .describe(
+          'New bricks may be created on the file system of the operating system, where users can fill the disk of the databases. Default: false.',
+        ),
       no_alerts: z
         .boolean()
         .optional()
@@ -175,7 +181,12 @@ export type SshConfig = z.output<typeof sshSchema>;
  * The configuration as the rest of the program sees it: checked, substituted, defaults filled in.
  * `nodes.controllers` is in descending priority; that order is the columns' order on every screen.
  */
-export type ClusterConfig = Omit<Parsed, 'nodes' | 'environment'> & {
+export type ClusterConfig = Omit<Parsed, 'nodes' | 'environment' | 'storage'> & {
+  readonly storage: Omit<Parsed['storage'], 'gluster'> & {
+    readonly gluster: Parsed['storage']['gluster'] & {readonly replica_count: number};
+  };
+  /** The file states no replica count, and has controllers for more than the default (src/cluster/replica-count.ts). */
+  readonly isReplicaCountOpen?: true;
   readonly nodes: {
     readonly controllers: readonly ControllerConfig[];
     readonly compute_nodes: readonly ComputeNodeConfig[];

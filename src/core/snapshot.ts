@@ -1,6 +1,7 @@
 // A snapshot holds all readings of one moment. Findings, plans and screens are computed from it alone, and never query
 // a host themselves.
 
+import type {BrickMountReading} from './facts/brick-mount.ts';
 import type {DeployedReading} from './facts/deployed.ts';
 import type {GaleraFacts, GaleraRecoveryFacts} from './facts/galera.ts';
 import type {GlusterFacts, GlusterVolumeFacts} from './facts/gluster.ts';
@@ -60,6 +61,8 @@ export type Snapshot = {
   readonly resticListing?: ResticListing;
   /** For planning only: what earlier runs have deployed on each controller that could be surveyed. */
   readonly deployed?: Readonly<Record<HostName, DeployedReading>>;
+  /** For planning only. */
+  readonly brickMounts?: Readonly<Record<HostName, BrickMountReading>>;
   /** For planning only. Monitoring and failover never query a BMC. */
   readonly power?: PowerFacts;
   /** For planning only: the Galera servers that were watched and applied no change. */

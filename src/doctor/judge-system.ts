@@ -12,6 +12,7 @@ import {inspectedControllers} from './judge-network.ts';
 const slowFsyncMs = 10;
 
 export function brickFindings({config, hosts}: Examination): readonly Finding[] {
+  if (config.accept?.brick_on_system_disk) return [];
   const path = config.storage.gluster.brick_path;
   return hosts
     .filter(({host}) => controllerNamed(config, host)?.services.glusterfs && host !== config.nodes.witness?.hostname)

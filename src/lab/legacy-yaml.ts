@@ -66,7 +66,7 @@ export function legacyYaml(
     '',
     '# What only a lab needs, in the keys of hpcha-tui: the earlier scripts pass them over.',
     'lab: true',
-    'accept: {no_home_backup: true, no_alerts: true}',
+    'accept: {no_home_backup: true, no_alerts: true, brick_on_system_disk: true}',
     'ssh:',
     `  known_hosts: ${paths.knownHosts}`,
     '  host_key: strict',

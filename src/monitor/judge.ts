@@ -3,6 +3,7 @@
 import {vipOwners} from '../cluster/keepalived.ts';
 import {isBuiltByOthers} from '../cluster/ownership.ts';
 import {presenceFromPeers} from '../cluster/presence.ts';
+import {withReplicaCount} from '../cluster/replica-count.ts';
 import {type Finding, sortFindings} from '../core/finding.ts';
 import {type Level, worstLevel} from '../core/level.ts';
 import {type HostName, mapServices, type ServiceId} from '../core/service.ts';
@@ -23,7 +24,8 @@ import {userCheckFindings} from './user-checks/findings.ts';
  * The overall level is the worst of all services and findings (critical > unknown > warning > ok). A service that is
  * not enabled, not deployed or not probed does not count. Nothing that could not be read is ever ok.
  */
-export function judge(input: JudgeInput): Judgement {
+export function judge(given: JudgeInput): Judgement {
+  const input = {...given, config: withReplicaCount(given)};
   const parts = mapServices((id) =>
     id === 'host' ? watchedServices[id].judge(input) : unlessNotDeployed(input, id, watchedServices[id].judge(input)),
   );

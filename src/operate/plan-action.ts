@@ -20,6 +20,7 @@ import type {Transport} from '../transport/host.ts';
 import {listResticSnapshots} from './list-restic-snapshots.ts';
 import {loadReferencedRun} from './named-run.ts';
 import {shouldProbeAgain} from './probe-again.ts';
+import {readBrickMounts} from './read-brick-mounts.ts';
 import {readDeployed} from './read-deployed.ts';
 import {countJobs, readPower} from './read-power.ts';
 
@@ -99,12 +100,14 @@ async function collectSnapshot(
   {config, transport, progress}: PlanActionDeps,
   signal: AbortSignal,
 ): Promise<Snapshot> {
-  const {needs, needsDeployed, needsResticListing, needsStalledDatabases} = plannerOf(request.action);
+  const {needs, needsDeployed, needsBrickMounts, needsResticListing, needsStalledDatabases} = plannerOf(request.action);
   const deps = {config: withSelectedNodes(config, request), transport, now: () => Date.now()};
   const probed = await collect(needs, {...deps, progress}, signal);
-  const collected = needsDeployed
-    ? {...probed, deployed: await readDeployed(probed, {config, transport}, signal)}
-    : probed;
+  const [deployed, brickMounts] = await Promise.all([
+    needsDeployed && readDeployed(probed, {config, transport}, signal),
+    needsBrickMounts && readBrickMounts(probed, {config, transport}, signal),
+  ]);
+  const collected = {...probed, ...(deployed && {deployed}), ...(brickMounts && {brickMounts})};
   const snapshot = needsStalledDatabases?.(request.input)
     ? await withStalledDatabases(collected, deps, signal)
     : collected;

@@ -226,7 +226,7 @@ describe('faults', () => {
   });
 
   it.each([
-    ['replica_count: 3', 'replica_count: 2', 'storage.gluster.replica_count'],
+    ['# replica_count: 3', 'replica_count: 2', 'storage.gluster.replica_count'],
     ['mode: sentinel # or cluster', 'mode: ring', 'redis.mode'],
     ['nodes: ALL', 'nodes: [node01]', 'slurm.partitions[0].nodes[0]'],
   ])('refuses %s written as %s', (from, to, key) => {
@@ -257,8 +257,8 @@ describe('faults', () => {
   });
 
   it('accepts replica 2 with an arbiter, and without one only with accept_replica_2', () => {
-    expect(errorsOf(example.replace('replica_count: 3', 'replica_count: 2\n    arbiter: true'))).toEqual([]);
-    const accepted = example.replace('replica_count: 3', 'replica_count: 2\n    accept_replica_2: true');
+    expect(errorsOf(example.replace('# replica_count: 3', 'replica_count: 2\n    arbiter: true'))).toEqual([]);
+    const accepted = example.replace('# replica_count: 3', 'replica_count: 2\n    accept_replica_2: true');
     expect(errorsOf(accepted)).toEqual([]);
     expect(reviewConfig('c.yaml', accepted, {}).messages.map((message) => message.level)).toEqual(['warning']);
   });

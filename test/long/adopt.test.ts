@@ -72,7 +72,7 @@ const redis = () => `REDISCLI_AUTH=${password('REDIS_PASSWORD')} redis-cli -c`;
 async function adoptUnderLoad(change: (text: string) => string): Promise<void> {
   writeFileSync(
     config,
-    `${change(readFileSync(config, 'utf8'))}lab: true\naccept: {no_home_backup: true, no_alerts: true}\n`,
+    `${change(readFileSync(config, 'utf8'))}lab: true\naccept: {no_home_backup: true, no_alerts: true, brick_on_system_disk: true}\n`,
   );
   const loop = (host: string, unit: string, write: string) =>
     on(

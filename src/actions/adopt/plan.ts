@@ -10,6 +10,8 @@ import type {ProbeId} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {extendSetup} from '../extension-points.ts';
+import {hostsWithoutBrick, newBrickBlockers} from '../glusterfs/brick-disks.ts';
+import {knownVolume} from '../glusterfs/volume-shape.ts';
 import {ignoringDeployed} from '../outdated-file/deployed.ts';
 import {inSequence, noStages, type PlanFragment} from '../plan-fragment.ts';
 import {surveyOf} from '../platform.ts';
@@ -57,7 +59,10 @@ export function planAdopt(context: ActionContext<unknown>): PlanResult {
       : [],
   );
   const {blockers, accepted} = applyOverrides(
-    [...unreadInventories, ...(isAdoptionNeeded ? adoptionBlockers(adoption) : [])],
+    [
+      ...unreadInventories,
+      ...(isAdoptionNeeded ? [...adoptionBlockers(adoption), ...addedBrickBlockers(adoption)] : []),
+    ],
     overrides,
   );
   const setup = planPhases({
@@ -87,6 +92,12 @@ export function planAdopt(context: ActionContext<unknown>): PlanResult {
       notes: [...accepted, ...adoptionNotes(adoption), ...setup.plan.notes],
     },
   };
+}
+
+/** Without a volume, `setup` checks the disks itself. */
+function addedBrickBlockers(adoption: Adoption): readonly Finding[] {
+  const hasVolume = knownVolume(adoption.snapshot, adoption.config) !== undefined;
+  return hasVolume ? newBrickBlockers(adoption, hostsWithoutBrick(adoption)) : [];
 }
 
 function needsAdoption(adoption: Adoption, host: HostName): boolean {

@@ -7,6 +7,7 @@ import type {HostName} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {phraseOf, t} from '../../text/phrases.ts';
 import {surveyOf} from '../platform.ts';
+import {hostsWithoutBrick, newBrickBlockers} from './brick-disks.ts';
 import {brickOwners, configuredShape, knownVolume, sameShape, shapeText} from './volume-shape.ts';
 
 export function glusterRefusals(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
@@ -15,7 +16,9 @@ export function glusterRefusals(snapshot: Snapshot, config: ClusterConfig): read
     ...unreadControllers(snapshot, config),
     ...replicaRefusals(config),
     ...(known === undefined ? usedBricks(snapshot, config) : shapeRefusals(snapshot, config)),
-    ...(known === undefined ? [] : rebuiltControllers(snapshot, config)),
+    ...(known === undefined
+      ? newBrickBlockers({snapshot, config}, hostsWithoutBrick({snapshot, config}))
+      : rebuiltControllers(snapshot, config)),
   ];
 }
 

@@ -10,6 +10,7 @@ import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {exitsZero, runAlways, shellProgram} from '../command-operations.ts';
 import {check, checkOn, step} from '../step.ts';
+import {newBrickBlockers} from './brick-disks.ts';
 import {
   blocker,
   brickName,
@@ -42,6 +43,7 @@ export function planReplaceBrick(context: ActionContext<ReplaceInput>): PlanResu
       .map(({host, splitBrain}) => blocker('GlusterEntriesSplit', host, {count: splitBrain ?? 0, volume: volume.name})),
     ...(brick !== undefined && lacksDaemon(context, brick) ? [blocker('GlusterNeedsDaemon', input.host)] : []),
     ...(brick?.online === true ? [blocker('GlusterBrickServes', input.host, {path: brick.path})] : []),
+    ...(brick?.online === false ? newBrickBlockers(context, [input.host]) : []),
   ];
   const [commandHost] = brickControllers(config)
     .map(({hostname}) => hostname)

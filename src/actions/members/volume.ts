@@ -6,6 +6,7 @@ import type {Finding} from '../../core/finding.ts';
 import {readingValue} from '../../core/reading.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {readingOf} from '../../core/snapshot.ts';
+import {hostsWithoutBrick, newBrickBlockers} from '../glusterfs/brick-disks.ts';
 import {observedVolume} from '../glusterfs/volume.ts';
 import {brickOwners} from '../glusterfs/volume-shape.ts';
 import {hostnames} from '../hostnames.ts';
@@ -43,8 +44,11 @@ export function planVolumeChange(change: MembershipChange): VolumeChange {
   const coordinatorFacts = readingValue(readingOf(snapshot, 'glusterfs', coordinator));
   if (coordinatorFacts === undefined || !isVolumeFit(volume, bricks))
     return unchanged(unfitVolumeFinding(volume, bricks));
-  const used = usedBrickFindings(change, bricks);
-  if (used.length > 0) return unchanged(...used);
+  const unusable = [
+    ...usedBrickFindings(change, bricks),
+    ...newBrickBlockers({snapshot, config}, hostsWithoutBrick({snapshot, config})),
+  ];
+  if (unusable.length > 0) return unchanged(...unusable);
 
   const pool: Pool = {
     ...bricks,

@@ -84,6 +84,36 @@ export const glusterOperationMessages = defineMessages({
       '내용을 옮기거나 다른 brick_path를 사용하십시오.',
     ],
   }),
+  BrickNeedsDisk: refusal({
+    en: [
+      'The new brick {path} on {host} would be on the system disk. Users who fill the volume would stop the databases.',
+      'Mount a separate file system above that path. To accept the risk, set accept.brick_on_system_disk: true.',
+    ],
+    ko: [
+      '{host}의 새 브릭 {path}이(가) 시스템 디스크에 만들어집니다. 사용자가 볼륨을 가득 채우면 데이터베이스가 멈춥니다.',
+      '그 경로의 상위에 별도 파일 시스템을 마운트하십시오. 위험을 감수하려면 accept.brick_on_system_disk: true를 설정하십시오.',
+    ],
+  }),
+  BrickNeedsDirsync: refusal({
+    en: [
+      'The new brick {path} on {host} would be on XFS without the mount option dirsync, so a power failure could undo renames.',
+      'Add dirsync to its line in /etc/fstab, then unmount it and mount it again. A remount does not apply this option.',
+    ],
+    ko: [
+      '{host}의 새 브릭 {path}이(가) dirsync 마운트 옵션이 없는 XFS에 만들어집니다. 정전 시 이름 변경이 취소될 수 있습니다.',
+      '/etc/fstab의 해당 줄에 dirsync를 추가한 뒤 언마운트하고 다시 마운트하십시오. remount로는 적용되지 않습니다.',
+    ],
+  }),
+  BrickWithoutDirsync: notice({
+    en: [
+      'The brick {path} on {host} is on XFS without the mount option dirsync, so a power failure can undo renames.',
+      'Add dirsync to its line in /etc/fstab (for the root file system, rootflags=dirsync to the kernel command line), and reboot the controller during maintenance.',
+    ],
+    ko: [
+      '{host}의 브릭 {path}이(가) dirsync 마운트 옵션이 없는 XFS에 있습니다. 정전 시 이름 변경이 취소될 수 있습니다.',
+      '/etc/fstab의 해당 줄에 dirsync를 추가하고(루트 파일 시스템이면 커널 명령줄에 rootflags=dirsync), 유지보수 모드에서 컨트롤러를 재부팅하십시오.',
+    ],
+  }),
   GlusterBrickBlank: notice({
     en: [
       'The brick {path} of {volume} on {host} is {brick}. It is skipped, because Gluster would treat it as a complete replica.',
