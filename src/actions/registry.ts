@@ -138,7 +138,7 @@ const planners: Readonly<
   'auto-recover-galera': planner(bootstrapNeeds, () => ({}), planAutomaticRecovery),
   'failover-vip': planner(failoverNeeds, readTarget, planFailover),
   'switch-redis': planner(switchNeeds, readTarget, planSwitchRedis),
-  'takeover-slurm': planner(takeoverNeeds, readTarget, planTakeover),
+  'takeover-slurm': {...planner(takeoverNeeds, readTarget, planTakeover), needsPowerOf: unreachableWithBmc},
   'restore-slurm-state': planner(
     ['reach', 'slurm'],
     ({generation}) => (typeof generation === 'string' && generation !== '' ? {generation} : {}),

@@ -2,6 +2,7 @@
 
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
+import {withLossesStated} from '../../src/actions/outdated-file/losses.ts';
 import {redisPasswordIn} from '../../src/actions/outdated-file/secret-places.ts';
 import {settingDifferences} from '../../src/actions/outdated-file/setting-differences.ts';
 import {withShellVariableNote} from '../../src/actions/outdated-file/shell-variables.ts';
@@ -222,6 +223,18 @@ describe('the statement of losses', () => {
     const text = String(planOf(await plan(deploy(site(30, 'hush-1')), site(7, 'hush-2'))).mayLose);
     expect(text).toContain('The file replaces backup.keep (30 → 7), backup.repository, alerts.0.');
     expect(text).not.toContain('hush');
+  });
+
+  it('names the groups from which phase 0 removes users', async () => {
+    const note = {
+      code: 'UsersLeaveGroup',
+      level: 'warning',
+      where: 'cluster',
+      params: {group: 'cae', hosts: 'server1', users: 'kim'},
+    } as const;
+    const withNote = {...planOf(await plan(deploy(current), current)), notes: [note]};
+    const {mayLose} = withLossesStated(withNote, {snapshot: servingCluster(), config: current});
+    expect(String(mayLose)).toMatch(/^Memberships of the groups cae\. Apart/);
   });
 
   it('names a partition that only start --phase 4 has added, which changes the hash of the plan', async () => {

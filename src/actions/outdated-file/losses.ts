@@ -19,7 +19,7 @@ import {type SettingDifference, type SettingPath, settingDifferences} from './se
  * operator has added something since the plan was confirmed.
  */
 export function withLossesStated(plan: Plan, comparison: Comparison): Plan {
-  const losses = lossSentences(comparison);
+  const losses = [...lossSentences(comparison), ...lostMemberships(plan)];
   if (losses.length === 0) return plan;
   return {
     ...plan,
@@ -27,6 +27,14 @@ export function withLossesStated(plan: Plan, comparison: Comparison): Plan {
     mayLose: joinTexts([...losses, t('Apart from that: {rest}', {rest: plan.mayLose})], ' '),
     decidedBy: {...plan.decidedBy, losses: translate(joinTexts(losses, ' '), 'en')},
   };
+}
+
+/** The hosts' own groups may have members that no deployed configuration lists. */
+function lostMemberships({notes}: Plan): readonly Text[] {
+  const groups = notes.flatMap((note) => (note.code === 'UsersLeaveGroup' ? [String(note.params['group'])] : []));
+  return groups.length === 0
+    ? []
+    : [t('Memberships of the groups {groups}.', {groups: [...new Set(groups)].join(', ')})];
 }
 
 function lossSentences(comparison: Comparison): readonly Text[] {

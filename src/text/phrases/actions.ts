@@ -14,6 +14,7 @@ export const actionsPhrases = definePhrases(() => ({
   'Apart from that: {rest}': '그 밖의 손실: {rest}',
   'The hosts {hosts}, with their jobs.': '호스트 {hosts} 및 그 호스트의 작업.',
   'The file lacks or disables {settings}.': '파일에 없거나 꺼져 있는 설정: {settings}.',
+  'Memberships of the groups {groups}.': '그룹 {groups}의 구성원 자격.',
   'The file replaces {settings}.': '파일이 값을 바꾸는 설정: {settings}.',
   'run the checks that precede any change': '변경 전 사전 점검',
   'check for foreign Redis data and foreign owners of the VIP':
