@@ -1,7 +1,10 @@
 // Whether the VIP gets an ssh host key of its own.
 
 import {expect, it} from 'vitest';
+import {keepalivedPhase} from '../../src/actions/keepalived/deploy.ts';
 import {withVipSshPort} from '../../src/actions/keepalived/vip-ssh-port.ts';
+import {filesWrittenBy} from '../../src/actions/reference-copies.ts';
+import {vipHostKeyPath} from '../../src/core/deployed-choices.ts';
 import {configOf} from './support/cluster.ts';
 import {surveyed} from './support/surveyed.ts';
 
@@ -24,4 +27,12 @@ it.each([
 ])('with %s', (_case, vip_ssh_port, everywhere, server3, port) => {
   const config = configOf(3, {network: {vip: '10.0.0.100', vip_ssh_port}});
   expect(withVipSshPort(surveyed(config, everywhere, {server3}), config).network.vip_ssh_port).toBe(port);
+});
+
+it('a new cluster gets the key before keepalived.conf, whose presence marks an existing cluster', () => {
+  const config = configOf(3, {network: {vip: '10.0.0.100'}});
+  const {steps} = keepalivedPhase.plan(surveyed(config, undeployed()), config);
+  const paths = steps.filter(({on}) => on === 'server1').flatMap((each) => filesWrittenBy(each).map(({path}) => path));
+  const inOrder = [vipHostKeyPath, '/etc/keepalived/keepalived.conf'];
+  expect(paths.filter((path) => inOrder.includes(path))).toEqual(inOrder);
 });

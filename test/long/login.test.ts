@@ -15,6 +15,7 @@ const vipOwner = async () => (await statusOf(site.config)).status.vip.owners[0];
 beforeAll(async () => {
   site = await ownLab('login', '--controllers', '3', '--compute', '2', '--traits', 'quick');
   site.edit((file) => {
+    // A new cluster has the key anyway, but a drill watches only a configured port.
     file.setIn(['network', 'vip_ssh_port'], 22);
     file.set('users', [{name: 'kim', uid: 2001}]);
   });

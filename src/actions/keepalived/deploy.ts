@@ -20,6 +20,7 @@ import {keepalivedFileSteps} from './deploy-files.ts';
 import {vipSshSteps} from './deploy-ssh.ts';
 import {membershipSteps, membersStage} from './membership.ts';
 import {firstOwner, interfaceRefusals, subnetRefusals, vipInterface, vrrpVersion} from './settings.ts';
+import {withVipSshPort} from './vip-ssh-port.ts';
 import {witnessSteps} from './witness.ts';
 
 const unit = 'keepalived.service';
@@ -101,7 +102,11 @@ function fileSteps(snapshot: Snapshot, config: ClusterConfig, controller: Contro
   const stage = 'vip-files';
   const on = controller.hostname;
   const device = vipInterface(snapshot, config, controller) ?? '';
-  return [...keepalivedFileSteps(stage, snapshot, config, controller, device), ...vipSshSteps(stage, on, config)];
+  // The key comes first. With keepalived.conf and no key, an interrupted first run would count as an existing cluster.
+  return [
+    ...vipSshSteps(stage, on, withVipSshPort(snapshot, config)),
+    ...keepalivedFileSteps(stage, snapshot, config, controller, device),
+  ];
 }
 
 /**
