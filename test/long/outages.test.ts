@@ -122,7 +122,7 @@ describe('Slurm', () => {
     await site.diagnosed(failed('critical', 'node-rejects', {what: saying(/munge.*\(node001\).*start --phase 4/)}));
     // An operator usually arrives after SlurmdTimeout, when slurmctld has stopped pinging the node.
     await expect
-      .poll(() => site.on('server1', 'sinfo -h -n node001 -o %T'), {timeout: 120_000, interval: 2000})
+      .poll(() => site.on('server1', 'sinfo -h -n node001 -o %T'), {timeout: 540_000, interval: 2000})
       .toMatch(/^down/);
     await site.run('start --phase 4');
     await site.calm();
