@@ -62,9 +62,18 @@ const packages: Distribution['packages'] = {
   // Ubuntu's glusterfs-server only recommends the package that contains the `gluster` command.
   glusterfs: ['glusterfs-server', 'glusterfs-client', 'glusterfs-cli'],
   glusterfsClient: ['glusterfs-client'],
-  // An SST needs socat for transport and mbstream, from mariadb-backup, for packing.
-  mariadb: ['mariadb-server', 'mariadb-server-galera', 'mariadb-client', 'mariadb-backup', 'galera-4', 'socat'],
-  arbitrator: ['galera-arbitrator-4'],
+  // An SST needs socat for transport and mbstream, from mariadb-backup, for packing. openssl issues Galera's
+  // certificates.
+  mariadb: [
+    'mariadb-server',
+    'mariadb-server-galera',
+    'mariadb-client',
+    'mariadb-backup',
+    'galera-4',
+    'socat',
+    'openssl',
+  ],
+  arbitrator: ['galera-arbitrator-4', 'openssl'],
   redis: ['redis-server', 'redis-sentinel', 'redis-tools'],
   valkey: ['valkey-server', 'valkey-sentinel', 'valkey-tools'],
   slurmController: [
@@ -80,7 +89,8 @@ const packages: Distribution['packages'] = {
   slurmLogin: ['slurm-client', 'munge'],
   munge: ['munge'],
   // openssl issues the certificates with which the controllers authenticate to etcd and to each other.
-  slurmLease: ['etcd-server', 'etcd-client', 'openssl'],
+  // xfsprogs creates the file systems that hold Slurm's state.
+  slurmLease: ['etcd-server', 'etcd-client', 'openssl', 'xfsprogs'],
 
   // ping checks that the VIP is unused before the first deployment. arping sends gratuitous ARP for it.
   keepalived: ['keepalived', 'iputils-arping', 'iputils-ping'],
