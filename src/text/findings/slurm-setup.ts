@@ -16,12 +16,12 @@ export const slurmSetupMessages = defineMessages({
   }),
   SlurmTwoControllers: notice({
     en: [
-      'Two controllers cannot form a majority, so Slurm uses its own backup controller. Failover is automatic, but a flapping link can delete the job queue.',
-      'Add a witness (nodes.witness) or a third controller.',
+      'Two controllers cannot form a majority, so Slurm does not fail over automatically. If the active controller fails, power it off and run hpcha-tui takeover-slurm.',
+      'For automatic failover, add a witness (nodes.witness) or a third controller.',
     ],
     ko: [
-      '컨트롤러 두 대로는 과반수를 구성할 수 없어 Slurm 자체의 백업 컨트롤러를 사용합니다. 페일오버는 자동이지만 링크가 반복해서 끊기면 작업 큐가 삭제될 수 있습니다.',
-      'witness(nodes.witness)나 세 번째 컨트롤러를 추가하십시오.',
+      '컨트롤러 두 대로는 과반수를 구성할 수 없어 Slurm이 자동으로 페일오버되지 않습니다. 활성 컨트롤러에 장애가 나면 전원을 끈 뒤 hpcha-tui takeover-slurm을 실행하십시오.',
+      '자동 페일오버가 필요하면 witness(nodes.witness)나 세 번째 컨트롤러를 추가하십시오.',
     ],
   }),
   AccountNumbersDiffer: refusal({
