@@ -2,6 +2,7 @@
 
 import type {Membership} from '../memberships.ts';
 import type {Text} from '../message.ts';
+import type {Association} from '../slurm-associations.ts';
 
 export type SurveyFacts = {
   /** The host's own host name, or null if it could not be read. */
@@ -67,6 +68,8 @@ export type SurveyFacts = {
   /** The home directory of each of those users. */
   readonly homes?: Readonly<Record<string, string>>;
   readonly groups?: GroupFacts;
+  /** The users that `setup` has added to Slurm accounts from this host. */
+  readonly slurmAssociations?: readonly Association[];
   /** What the host's slurm.conf has chosen, or null if it has none. */
   readonly deployedSlurm?: {
     readonly usesCgroups: boolean;

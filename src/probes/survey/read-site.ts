@@ -6,6 +6,7 @@ import type {ClusterConfig} from '../../config/schema.ts';
 import type {Argv} from '../../core/argv.ts';
 import type {SurveyFacts} from '../../core/facts/survey.ts';
 import type {ReadCommand} from '../../core/read-command.ts';
+import {recordedAssociations, sacctmgrRecordDirectory} from '../../core/slurm-associations.ts';
 import {editableFiles, inProgressDirectory, lastWrittenDirectory} from '../../core/written-files.ts';
 import type {HostReader} from '../../transport/host.ts';
 import {defineCommand} from '../read-kit.ts';
@@ -19,6 +20,7 @@ type SiteFacts = Pick<
   | 'users'
   | 'homes'
   | 'groups'
+  | 'slurmAssociations'
   | 'gpuDevices'
   | 'underWay'
   | 'glusterOpVersion'
@@ -39,6 +41,7 @@ export function siteFilesCommand({slurm}: ClusterConfig): ReadCommand {
       'find',
       ...editableFiles(slurm.prefix),
       lastWrittenDirectory,
+      sacctmgrRecordDirectory,
       inProgressDirectory,
       glusterInfo,
       ...groupPaths,
@@ -93,6 +96,7 @@ export async function readSite(reader: HostReader, config: ClusterConfig, signal
   return {
     ...deployed,
     ...(groups && {groups}),
+    ...(site.has(sacctmgrRecordDirectory) && {slurmAssociations: recordedAssociations(existingPaths)}),
     edited: edited.flat(),
     underWay: existingPaths.filter((path) => path.startsWith(`${inProgressDirectory}/`)).map((path) => basename(path)),
     ...(existingPaths.includes(glusterInfo) && {

@@ -14,6 +14,16 @@ export const userMessages = defineMessages({
       '소속을 유지하려면 users의 해당 사용자 항목에 이 그룹을 추가하십시오.',
     ],
   }),
+  UsersLeaveSlurmAccount: notice({
+    en: [
+      'These users will be removed from the Slurm account {account}: {users}. A user who still has jobs in it is removed by the first setup after they have finished.',
+      "To keep a user, add the name to the account's users under slurm.accounts.",
+    ],
+    ko: [
+      'Slurm 어카운트 {account}에서 다음 사용자를 제거합니다: {users}. 이 어카운트에 작업이 남아 있는 사용자는 작업이 끝난 뒤 처음 실행하는 setup에서 제거됩니다.',
+      '사용자를 유지하려면 slurm.accounts에서 해당 어카운트의 users에 이름을 추가하십시오.',
+    ],
+  }),
   GroupNumberTaken: refusal({
     en: [
       'The group {group} is configured with the GID {wanted}, but the hosts have: {numbers}. Existing groups are never renumbered, because their files would keep the old GID.',

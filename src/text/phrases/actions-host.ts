@@ -24,6 +24,7 @@ export const actionsHostPhrases = definePhrases(() => ({
   '{path} is damaged, or was written by a newer version':
     '{path}이(가) 손상되었거나 더 새로운 버전이 기록한 파일입니다',
   'delete it, and run hpcha-tui setup': '파일을 삭제하고 hpcha-tui setup을 실행하십시오',
+  'remove {user} from the Slurm account {name}': 'Slurm 어카운트 {name}에서 {user} 제거',
   'copy files to {path}': '{path}에 파일 복사',
   'create the home directories': '사용자 홈 디렉터리 생성',
   'configure the NTP servers': 'NTP 서버 설정',

@@ -1,0 +1,58 @@
+// Removes users from the Slurm accounts that `setup` has added them to, once the configuration no longer does.
+
+import {accountingHosts, controllersWith} from '../../config/hosts.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Step} from '../../core/plan.ts';
+import {type Association, associationRecordPath} from '../../core/slurm-associations.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
+import {idempotentProgram} from '../command-operations.ts';
+import {hostnames} from '../hostnames.ts';
+import {surveyOf} from '../platform.ts';
+import {step} from '../step.ts';
+import {slurmPaths} from './paths.ts';
+
+/** Slurm ignores the case of an account's name. */
+function keyOf({user, account}: Association): string {
+  return `${user} ${account.toLowerCase()}`;
+}
+
+/** Each record is on the controller that added the association. */
+function revokedAssociations(snapshot: Snapshot, config: ClusterConfig) {
+  if (accountingHosts(config).length === 0) return [];
+  const configured = [
+    ...(config.users ?? []).flatMap(({name: user, account}) => (account === undefined ? [] : {user, account})),
+    ...Object.entries(config.slurm.accounts ?? {}).flatMap(([account, {users = []}]) =>
+      users.map((user) => ({user, account})),
+    ),
+  ];
+  const wanted = new Set(configured.map(keyOf));
+  return hostnames(controllersWith(config, 'slurm')).flatMap((on) =>
+    (surveyOf(snapshot, on)?.slurmAssociations ?? [])
+      .filter((each) => !wanted.has(keyOf(each)))
+      .map((each) => ({...each, on})),
+  );
+}
+
+/** These need a running slurmctld, and come after the steps that set the users' new default accounts. */
+export function revokeAssociationSteps(stage: string, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
+  const {bin} = slurmPaths(config);
+  return revokedAssociations(snapshot, config).map(({on, user, account}) => {
+    const record = associationRecordPath({user, account});
+    return step({
+      stage,
+      on,
+      title: t('remove {user} from the Slurm account {name}', {user, name: account}),
+      operation: idempotentProgram('slurm/revoke-association', 'remove', bin, record, user, account),
+    });
+  });
+}
+
+export function revokedAssociationNotes(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
+  const byAccount = Map.groupBy(revokedAssociations(snapshot, config), ({account}) => account);
+  return [...byAccount].map(([account, members]) => {
+    const params = {account, users: [...new Set(members.map(({user}) => user))].join(', ')};
+    return {code: 'UsersLeaveSlurmAccount', level: 'warning', where: 'cluster', service: 'slurm', params};
+  });
+}
