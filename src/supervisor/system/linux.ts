@@ -3,7 +3,7 @@
 import {spawn} from 'node:child_process';
 import {randomUUID, subtle} from 'node:crypto';
 import {mkdirSync, renameSync, writeFileSync} from 'node:fs';
-import {mkdir, readdir, readFile, rename, rm, stat, statfs, truncate, writeFile} from 'node:fs/promises';
+import {mkdir, readdir, readFile, rename, rm, stat, statfs, writeFile} from 'node:fs/promises';
 import {connect} from 'node:net';
 import {uptime} from 'node:os';
 import {dirname} from 'node:path';
@@ -26,7 +26,7 @@ export const linux: System = {
     return () => clearTimeout(timer);
   },
   randomId: () => randomUUID(),
-  files: {mkdir, readdir, readFile, rename, rm, stat, statfs, truncate, writeFile, writeDurably},
+  files: {mkdir, readdir, readFile, rename, rm, stat, statfs, writeFile, writeDurably},
   gzip: (bytes) => promisify(gzip)(bytes, {level: 1}),
   gunzip: (bytes) => promisify(gunzip)(bytes),
   sha256: async (bytes) => Buffer.from(await subtle.digest('SHA-256', new Uint8Array(bytes))).toString('hex'),
