@@ -20,7 +20,12 @@ export type Batch = {
 
 export type BatchResult = {
   readonly passed: number;
-  readonly failure: {readonly guarantee: string; readonly steps: readonly unknown[]; readonly text: string} | null;
+  readonly failure: {
+    readonly seed: number;
+    readonly guarantee: string;
+    readonly steps: readonly unknown[];
+    readonly text: string;
+  } | null;
 };
 
 export async function runInThread(batch: Batch): Promise<BatchResult> {

@@ -37,6 +37,7 @@ if (shrunk !== null && isTraced) await violationOf(simulation, shrunk.schedule, 
 parentPort.postMessage({
   passed,
   failure: shrunk && {
+    seed: failure.seed,
     guarantee: shrunk.violation.guarantee,
     steps: shrunk.schedule.steps,
     text: [...trace, describeFailure(simulation, failure.seed, shrunk)].join('\n'),

@@ -1,0 +1,77 @@
+// Bugs that the simulation has to find. Each is an edit of the source text that only one thread loads.
+
+/** The search starts at `firstSeed`, which is known to fail. That only saves time. */
+export const plantedBugs = [
+  {
+    bug: 'a commit that ignores the lease',
+    guarantee: 'only the holder changes the state',
+    firstSeed: 18,
+    file: 'lease/held-lease.ts',
+    from: '{key: holderKey, value: JSON.stringify(this.holder)},',
+    to: '',
+  },
+  {
+    bug: 'a gate that opens before slurmctld has loaded its state',
+    guarantee: 'the gate stays closed until the term has begun',
+    firstSeed: 1,
+    file: 'active/term.ts',
+    from: 'const hasAccountingCache =',
+    to: 'await gate.openDuring(lease); const hasAccountingCache =',
+  },
+  {
+    bug: 'a gate whose timer outlasts the lease',
+    guarantee: 'only the holder has an open gate',
+    firstSeed: 62,
+    file: 'active/network-gate.ts',
+    from: 'Math.floor(ms)',
+    to: 'Math.floor(2 * ms)',
+  },
+  {
+    bug: 'a fencing token that does not grow',
+    guarantee: 'a replaced slurmctld commands no node',
+    firstSeed: 398,
+    file: 'active/network-gate.ts',
+    from: 'Math.min(term, maxToken)',
+    to: '1',
+  },
+  {
+    bug: 'a commit that does not wait for a majority of the stores',
+    guarantee: 'a saved state is on a majority',
+    firstSeed: 1,
+    file: 'active/state-saver.ts',
+    from: 'await this.#replicas.replicate([id]);',
+    to: 'void Promise.allSettled([this.#replicas.replicate([id])]);',
+  },
+  {
+    bug: 'a successor that skips no job IDs',
+    guarantee: 'no job ID is issued twice',
+    firstSeed: 9,
+    file: 'active/prepare-state.ts',
+    from: 'source.isFinal ? saved : skipJobIds(source.nextJobId, jobIds)',
+    to: 'saved',
+  },
+  {
+    bug: 'a start that does not confirm the loaded queue',
+    guarantee: 'slurmctld starts from the last saved state',
+    firstSeed: 268,
+    file: 'active/term.ts',
+    from: 'expected === null || result.value >= expected',
+    to: 'true',
+  },
+  {
+    bug: 'a failover after a rejected sbatch',
+    guarantee: 'only a failure or an operator moves slurmctld',
+    firstSeed: 236,
+    file: 'active/save-watch.ts',
+    from: 'await this.#daemon.requestSave()',
+    to: 'true',
+  },
+  {
+    bug: 'a failover after a disk stall on the leader of etcd',
+    guarantee: 'only a failure or an operator moves slurmctld',
+    firstSeed: 211,
+    file: 'lease/held-lease.ts',
+    from: '!isOwnHead || hasOtherHolder',
+    to: 'true',
+  },
+];
