@@ -9,6 +9,10 @@ export function providerOption(options: string, name: string): string | undefine
   return undefined;
 }
 
+export function isEnabled(value: string | undefined): boolean {
+  return /^(true|yes|on|1)$/i.test(value ?? '');
+}
+
 /** Converts a Galera period such as `PT1.5S` or `PT1M30S` to seconds. Returns null for any other text. */
 export function periodSeconds(period: string): number | null {
   const match = /^PT(?:(\d+)H)?(?:(\d+)M)?(?:(\d+(?:\.\d+)?)S)?$/.exec(period.trim());

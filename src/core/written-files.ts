@@ -2,6 +2,9 @@
 // version that hpcha-tui last wrote.
 
 export const serverSettingsFile = '/etc/mysql/mariadb.conf.d/70-hpcha.cnf';
+export const replicationSettingsFile = '/etc/mysql/mariadb.conf.d/71-hpcha-replication.cnf';
+/** Under /etc/mysql, because AppArmor profiles of mariadbd allow it to read there. */
+export const galeraTlsDirectory = '/etc/mysql/hpcha-tls';
 export const nginxSiteFile = '/etc/nginx/conf.d/hpcha-site.conf';
 export const lastWrittenDirectory = '/var/lib/hpcha/written';
 

@@ -56,11 +56,7 @@ describe('freshly installed hosts', () => {
   });
 
   it('join one at a time, each verified to be Synced and in the same cluster', () => {
-    // rsync is used only for the first SST of an unused database, and the setting is always removed.
-    const steps = ['use rsync for the first SST', 'join the cluster', 'restore the configured SST method'];
-    expect(titles(made, 'mariadb-join')).toEqual(
-      ['server2', 'server3'].flatMap((on) => steps.map((title) => `${on}: ${title}`)),
-    );
+    expect(titles(made, 'mariadb-join')).toEqual(['server2: join the cluster', 'server3: join the cluster']);
     expect(made.stages.find(({id}) => id === 'mariadb-join')?.mode).toBe('rolling');
   });
 
@@ -76,10 +72,9 @@ describe('freshly installed hosts', () => {
     }
   });
 
-  it('commit durably and evict an unresponsive member quickly by default', () => {
+  it('commit durably by default', () => {
     const settings = settingsOn(made, 'server1');
     expect(settings).toContain('innodb_flush_log_at_trx_commit = 1\n');
-    expect(settings).toContain('evs.suspect_timeout=PT1.5S');
     expect(settings).toContain('innodb_lock_wait_timeout = 900\n');
     expect(settings).toContain('wsrep_sst_auth = mysql:\n');
   });
@@ -135,10 +130,7 @@ describe('after an orderly stop', () => {
     expect(made.steps.find(({stage}) => stage === 'mariadb-bootstrap')?.before.map(({name}) => name)).toContain(
       'galera-safe-to-bootstrap',
     );
-    const steps = ['join the cluster', 'restore the configured SST method'];
-    expect(titles(made, 'mariadb-join')).toEqual(
-      ['server1', 'server3'].flatMap((on) => steps.map((title) => `${on}: ${title}`)),
-    );
+    expect(titles(made, 'mariadb-join')).toEqual(['server1: join the cluster', 'server3: join the cluster']);
   });
 });
 

@@ -52,6 +52,19 @@ it.each(names)('%s: needs no old value, which may differ between the controllers
   expect(generatedSecretNames(planOf(planRotation(name))).filter((each) => !each.endsWith('.next'))).toEqual([]);
 });
 
+it('galera-ca: the servers are restarted at the end, because a reload keeps the old CA trusted', () => {
+  expect(stagesOf('galera-ca').join(' ')).toBe(
+    'galera-ca-check begin galera-ca-trust galera-ca-issue galera-ca-retire galera-ca-restart store clean finished',
+  );
+});
+
+it('galera-ca: a resumed rotation waits for no controller that is down', () => {
+  const snapshot = withReadings(unfinished('galera-ca'), 'survey', {server3: lost('off')});
+  const {steps} = planOf(planRotation('galera-ca', snapshot));
+  expect(steps.filter(({operation}) => operation.kind === 'restart').map(({on}) => on)).toEqual(['server2', 'server1']);
+  expect(JSON.stringify(steps)).not.toMatch(/server3|galera-size/);
+});
+
 it('munge: jobs on an unreachable node are looked for before anything changes', () => {
   const snapshot = withReadings(withRunningUnits(), 'survey', {node001: lost('off')});
   expect(stagesOf('munge', snapshot).slice(0, 2)).toEqual(['skipped-nodes', 'begin']);

@@ -19,7 +19,7 @@ import type {HostName, ManagedService} from '../../core/service.ts';
 import {type SlurmLine, sameKey, slurmEntities, slurmGlobals, slurmSetting, slurmValue} from '../../core/slurm-conf.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import {webServices} from '../../core/web/services.ts';
-import {serverSettingsFile} from '../../core/written-files.ts';
+import {galeraTlsDirectory, serverSettingsFile} from '../../core/written-files.ts';
 import {slurmMeaning} from '../hand-edits.ts';
 import {type PortSource, permittedSource} from '../host/service-ports.ts';
 import {derivedOptions, processTracking, slurmConf} from '../slurm/conf.ts';
@@ -179,8 +179,12 @@ function unsupportedSettings(adoption: Adoption): readonly string[] {
     ]),
     ...hostsWith(adoption, 'mariadb').flatMap((host) => {
       const {otherDatadir: path, variables} = readingValue(readingOf(snapshot, 'mariadb', host)) ?? {};
-      // Our provider options replace the existing ones, and a node without TLS could not join the nodes that use it.
-      const encrypted = variables?.['wsrep_provider_options']?.match(/socket\.ssl = (?:YES|true)/i) ?? [];
+      // Our provider options replace the existing ones, and a node with our CA could not join the nodes that trust another.
+      // TLS with our own certificates is the work of an interrupted adoption.
+      const options = variables?.['wsrep_provider_options'] ?? '';
+      const encrypted = options.includes(galeraTlsDirectory)
+        ? []
+        : (options.match(/socket\.ssl = (?:YES|true)/i) ?? []);
       return [...(path === undefined ? [] : [`datadir=${path}`]), ...encrypted];
     }),
   ];

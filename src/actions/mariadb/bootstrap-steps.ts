@@ -20,7 +20,7 @@ import {
   setSafeToBootstrapStep,
   writeGrastate,
 } from './data-directory-steps.ts';
-import {componentHasServers, isPrimaryAlready, mariadbUnit} from './server.ts';
+import {bootstrapCommand, componentHasServers, isPrimaryAlready, mariadbUnit} from './server.ts';
 import {bootstrapTimeoutMs, joinerLimits, serverStopTimeoutMs} from './timeouts.ts';
 
 /** Edits the safe_to_bootstrap line if grastate.dat has one. Otherwise writes the file with the recovered UUID. */
@@ -92,7 +92,7 @@ export function bootstrapSteps(decision: Bootstrap, bootstrap: BootstrapCase, co
       title: t('bootstrap the cluster from this node'),
       operation: {
         kind: 'exec',
-        argv: ['systemd-run', '--unit=hpcha-galera-bootstrap', '--collect', '--wait', '--quiet', 'galera_new_cluster'],
+        argv: bootstrapCommand,
         unless: isPrimaryAlready,
       },
       before: [

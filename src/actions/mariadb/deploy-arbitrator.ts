@@ -10,17 +10,21 @@ import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
+import {exitsZero} from '../command-operations.ts';
 import {packageStep} from '../package-step.ts';
 import {distributionOn} from '../platform.ts';
 import {render} from '../render.ts';
 import {check, checkOn, step} from '../step.ts';
 import {evsOptions} from './evs-options.ts';
+import {arbitratorGroup, certificateSteps, tlsOptions, type WantedTlsMode} from './tls.ts';
 
-const mark = 'garb';
+export const arbitratorMark = 'garb';
+const marks = [arbitratorMark];
 
 export function arbitratorSteps(
   stage: string,
   primaryHost: HostName,
+  tls: WantedTlsMode,
   snapshot: Snapshot,
   config: ClusterConfig,
 ): readonly Step[] {
@@ -33,11 +37,22 @@ export function arbitratorSteps(
   const content = render('mariadb/garb', {
     nodes: nodes.join(' '),
     cluster: galeraName(config),
-    options: `gmcast.listen_addr=tcp://0.0.0.0:4567; ${evsOptions.join('; ')}`,
+    options: ['gmcast.listen_addr=tcp://0.0.0.0:4567', ...evsOptions, ...tlsOptions(tls)].join('; '),
   });
   const hasJoined = [check('unit-active', {unit}), checkOn(primaryHost, 'galera-size', {size: galeraSize(config)})];
   return [
     packageStep(stage, on, distribution.packages.arbitrator),
+    step({
+      stage,
+      on,
+      title: t("create the group that can read the arbitrator's key"),
+      operation: {
+        kind: 'exec',
+        argv: ['groupadd', '--system', arbitratorGroup],
+        unless: exitsZero(['getent', 'group', arbitratorGroup]),
+      },
+    }),
+    ...certificateSteps(stage, controller, marks),
     step({
       stage,
       on,
@@ -49,7 +64,7 @@ export function arbitratorSteps(
         mode: '0644',
         owner: 'root',
         group: 'root',
-        marks: [mark],
+        marks,
       },
     }),
     step({
@@ -59,23 +74,23 @@ export function arbitratorSteps(
       operation: {
         kind: 'file',
         path: `/etc/systemd/system/${unit}.d/hpcha.conf`,
-        content: render('mariadb/garb-unit.conf', {}),
-        ...{mode: '0644', owner: 'root', group: 'root', marks: [mark]},
+        content: render('mariadb/garb-unit.conf', {group: arbitratorGroup}),
+        ...{mode: '0644', owner: 'root', group: 'root', marks},
       },
+    }),
+    // The restart comes first, because a garbd with its old settings may be unable to join.
+    step({
+      stage,
+      on,
+      title: t('restart the arbitrator if its settings changed'),
+      operation: {kind: 'restart', unit, mark: arbitratorMark, how: 'restart'},
+      before: [checkOn(primaryHost, 'galera-synced')],
     }),
     step({
       stage,
       on,
       title: t('start the arbitrator'),
-      operation: {kind: 'unit', unit, state: 'started', enabled: true, clears: [mark]},
-      before: [checkOn(primaryHost, 'galera-synced')],
-      after: hasJoined,
-    }),
-    step({
-      stage,
-      on,
-      title: t('restart the arbitrator if its settings changed'),
-      operation: {kind: 'restart', unit, mark, how: 'restart'},
+      operation: {kind: 'unit', unit, state: 'started', enabled: true},
       before: [checkOn(primaryHost, 'galera-synced')],
       after: hasJoined,
     }),

@@ -16,8 +16,8 @@ import {packageStep} from '../package-step.ts';
 import {allHostsSupport, distributionOn, surveyOf} from '../platform.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';
-import {evsOptions} from './evs-options.ts';
-import {mariadbMark, mariadbUnit} from './server.ts';
+import {mariadbMark, mariadbUnit, markerDirectory} from './server.ts';
+import {certificateSteps} from './tls.ts';
 
 const gibibyte = 1024 ** 3;
 
@@ -33,6 +33,7 @@ export function serverSteps(
   if (distribution === undefined) return [];
   const own = evidence.find(({host}) => host === on);
   const facts = own?.kind === 'seen' ? own.facts : undefined;
+  const marks = restartMarks(own);
   return [
     packageStep(stage, on, distribution.packages.mariadb),
     ...validateOptionsSteps(stage, on, config),
@@ -53,6 +54,7 @@ export function serverSteps(
     ...(facts === undefined
       ? []
       : facts.bootstrapLeftovers.flatMap((leftover) => removeLeftoverSteps(stage, on, leftover))),
+    ...certificateSteps(stage, controller, marks),
     step({
       stage,
       on,
@@ -64,7 +66,7 @@ export function serverSteps(
         mode: '0644',
         owner: 'root',
         group: 'root',
-        ...(facts !== undefined && isUp(facts) ? {marks: [mariadbMark]} : {}),
+        ...(marks.length > 0 ? {marks} : {}),
       },
     }),
     unitDropInStep(stage, controller, config),
@@ -80,6 +82,11 @@ export function serverSteps(
       },
     }),
   ];
+}
+
+/** Only a running server has to be restarted for new settings. */
+export function restartMarks(node: GaleraEvidence | undefined): readonly string[] {
+  return node?.kind === 'seen' && isUp(node.facts) ? [mariadbMark] : [];
 }
 
 function validateOptionsSteps(stage: string, on: HostName, {database}: ClusterConfig): readonly Step[] {
@@ -123,15 +130,13 @@ function unitDropInStep(stage: string, {hostname}: ControllerConfig, config: Clu
 
 /** A start clears its restart marker. If phase 2 runs alone, no earlier phase has created the marker directory. */
 function markerDirectoryStep(stage: string, on: HostName): Step {
-  const path = '/var/lib/hpcha/pending';
-  const operation = {kind: 'directory', path, mode: '0755', owner: 'root', group: 'root'} as const;
+  const operation = {kind: 'directory', path: markerDirectory, mode: '0755', owner: 'root', group: 'root'} as const;
   return step({stage, on, title: t('create the directory for restart markers'), operation});
 }
 
 /** The data for the template galera.cnf. */
 export function serverSettings(controller: ControllerConfig, snapshot: Snapshot, config: ClusterConfig): object {
   const members = controllersWith(config, 'mariadb').map(replicationAddress);
-  const gcache = config.lab ? '128M' : '1G';
   return {
     cluster: galeraName(config),
     address: `gcomm://${members.join(',')}`,
@@ -141,7 +146,6 @@ export function serverSettings(controller: ControllerConfig, snapshot: Snapshot,
     options: Object.entries(config.database.options ?? {}),
     snapshotIsolation: allHostsSupport(snapshot, [controller.hostname], 'snapshotIsolation'),
     bufferPool: config.database.buffer_pool ?? bufferPoolSize(snapshot, controller.hostname, config),
-    providerOptions: [`gcache.size=${gcache}`, 'gcache.recover=yes', ...evsOptions].join('; '),
   };
 }
 

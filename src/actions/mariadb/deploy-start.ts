@@ -4,14 +4,26 @@
 import {galeraSize} from '../../cluster/mariadb.ts';
 import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
+import {script} from '../../core/argv.ts';
 import type {Check} from '../../core/check.ts';
+import type {Operation} from '../../core/operation.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
+import {exitsZero} from '../command-operations.ts';
 import {check, checkOn, step} from '../step.ts';
 import type {GaleraDecision} from './deploy-decide.ts';
-import {componentHasServers, isPrimaryAlready, mariadbMark, mariadbUnit, restartPreconditions} from './server.ts';
+import {
+  bootstrapCommand,
+  componentHasServers,
+  isPrimaryAlready,
+  mariadbMark,
+  mariadbUnit,
+  markerDirectory,
+  restartPreconditions,
+} from './server.ts';
 import {bootstrapTimeoutMs, joinerLimits} from './timeouts.ts';
+import type {WantedTlsMode} from './tls.ts';
 
 /**
  * `galera_new_cluster` runs in a transient unit, so that a dropped SSH connection cannot interrupt it. Its exit code is
@@ -35,7 +47,7 @@ export function bootstrapSteps(
           : t('bootstrap from the node that stopped last'),
       operation: {
         kind: 'exec',
-        argv: ['systemd-run', '--unit=hpcha-galera-bootstrap', '--collect', '--wait', '--quiet', 'galera_new_cluster'],
+        argv: bootstrapCommand,
         unless: isPrimaryAlready,
       },
       before: bootstrapPreconditions(decision, hosts),
@@ -61,45 +73,6 @@ function bootstrapPreconditions(decision: GaleraDecision, hosts: readonly string
   return [...allAreStopped, check('galera-safe-to-bootstrap')];
 }
 
-/** It is under /run, so the drop-in disappears at the next boot even if this run is interrupted. */
-const dropInDirectory = '/run/systemd/system/mariadb.service.d';
-const rsyncDropIn = `${dropInDirectory}/hpcha-first-transfer.conf`;
-
-/**
- * The joiners of a first bootstrap (B7) use rsync. It locks the donor, which is harmless while the database is unused.
- * The configured method, mariabackup, has a fixed `sleep 10` before it streams (MariaDB 10.11.19: a join took 13.7 s,
- * including that sleep).
- */
-export function enableRsyncSstStep(stage: string, on: HostName): Step {
-  return step({
-    stage,
-    on,
-    title: t('use rsync for the first SST'),
-    operation: {
-      kind: 'file',
-      path: rsyncDropIn,
-      content: ['[Service]\nEnvironment=MYSQLD_OPTS=--wsrep-sst-method=rsync\n'],
-      mode: '0644',
-      owner: 'root',
-      group: 'root',
-    },
-  });
-}
-
-/** It is planned for every join, so that it also cleans up after an interrupted run. */
-export function disableRsyncSstStep(stage: string, on: HostName): Step {
-  return step({
-    stage,
-    on,
-    title: t('restore the configured SST method'),
-    operation: {
-      kind: 'exec',
-      argv: ['sh', '-c', `rm -f ${rsyncDropIn} && systemctl daemon-reload`],
-      unless: {argv: ['test', '-e', rsyncDropIn], expect: {kind: 'exit', codes: [1]}},
-    },
-  });
-}
-
 /**
  * Running nodes get a step too, which only ensures that their unit is started and enabled. Only one joiner receives a
  * state transfer at a time, so that one node can be the donor while another serves clients.
@@ -109,13 +82,12 @@ export function joinSteps(
   primaryHost: HostName,
   runningHosts: readonly HostName[],
   config: ClusterConfig,
-  isFirstBootstrap: boolean,
 ): readonly Step[] {
   const hosts = controllersWith(config, 'mariadb').map(({hostname}) => hostname);
   const others = hosts.filter((host) => host !== primaryHost || runningHosts.includes(primaryHost));
-  return others.flatMap((on) => {
+  return others.map((on) => {
     const isRunning = runningHosts.includes(on);
-    const join = step({
+    return step({
       stage,
       on,
       title: isRunning ? t('keep the database node running') : t('join the cluster'),
@@ -130,17 +102,29 @@ export function joinSteps(
       after: [check('galera-synced'), check('galera-same-cluster', {as: primaryHost})],
       ...joinerLimits,
     });
-    const prepared = isFirstBootstrap ? [enableRsyncSstStep(stage, on)] : [];
-    return [...prepared, join, disableRsyncSstStep(stage, on)];
   });
 }
+
+const markerFile = `${markerDirectory}/${mariadbMark}`;
+
+/** The only server has no component to join. `galera_new_cluster` restarts a server that is running. */
+const restartAlone: Operation = {
+  kind: 'exec',
+  argv: script('hpcha-galera-restart', 'marker=$1; shift; "$@" && rm "$marker"', markerFile, ...bootstrapCommand),
+  unless: exitsZero(['test', '!', '-e', markerFile]),
+};
 
 /**
  * Restarts only the servers that have a restart marker. The whole cluster must be Synced before each restart, so two
  * nodes are never down together. The first controller, which accounting writes to, is restarted last
  * (docs/development/services.md#galera-restart).
  */
-export function restartSteps(stage: string, runningHosts: readonly HostName[], config: ClusterConfig): readonly Step[] {
+export function restartSteps(
+  stage: string,
+  runningHosts: readonly HostName[],
+  tls: WantedTlsMode,
+  config: ClusterConfig,
+): readonly Step[] {
   const hosts = controllersWith(config, 'mariadb').map(({hostname}) => hostname);
   const size = galeraSize(config);
   return [...hosts]
@@ -151,9 +135,13 @@ export function restartSteps(stage: string, runningHosts: readonly HostName[], c
         stage,
         on,
         title: t('restart the database node if its settings changed'),
-        operation: {kind: 'restart', unit: mariadbUnit, mark: mariadbMark, how: 'restart'},
+        operation: size === 1 ? restartAlone : {kind: 'restart', unit: mariadbUnit, mark: mariadbMark, how: 'restart'},
         before: restartPreconditions(on, hosts, size),
-        after: [check('galera-synced'), check('galera-size', {size})],
+        after: [
+          check('galera-synced'),
+          check('galera-size', {size}),
+          check('galera-tls', {required: tls === 'required'}),
+        ],
         ...joinerLimits,
       }),
     );

@@ -8,20 +8,26 @@ import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
 import type {Stage} from '../../core/plan.ts';
-import {serviceTable} from '../../core/service.ts';
+import {type HostName, serviceTable} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {isReservedDatabaseUser} from '../../core/unusable-values.ts';
 import {t} from '../../text/phrases.ts';
 import {archiveSetup} from '../archive/deploy.ts';
+import {hostnames} from '../hostnames.ts';
 import type {Phase, PhasePart} from '../phase.ts';
+import {noStages, type PlanFragment} from '../plan-fragment.ts';
+import {checkOn} from '../step.ts';
 import {accountSteps} from './deploy-accounts.ts';
 import {arbitratorSteps} from './deploy-arbitrator.ts';
 import {backupScriptSteps} from './deploy-backup.ts';
 import {decideGalera, type GaleraDecision} from './deploy-decide.ts';
 import {recoveryStage, recoverySteps} from './deploy-recovery.ts';
-import {serverSteps} from './deploy-server.ts';
+import {laterOptionsStep, replicationSettingsStep} from './deploy-replication.ts';
+import {restartMarks, serverSteps} from './deploy-server.ts';
 import {bootstrapSteps, joinSteps, restartSteps} from './deploy-start.ts';
 import {dumpPasswordNotes, dumpPasswordSteps} from './dump-password.ts';
+import {mariadbMark} from './server.ts';
+import {firstTlsMode, oldProviderBlockers} from './tls.ts';
 
 export function galeraNotes(config: ClusterConfig): readonly Finding[] {
   const servers = controllersWith(config, 'mariadb').length;
@@ -45,11 +51,18 @@ function note<Code extends FindingCode>(code: Code, params: FindingParams<Code>)
 
 const stages = {
   server: {id: 'mariadb-server', title: t('install and configure MariaDB'), mode: 'parallel'},
+  replication: {id: 'mariadb-replication', title: t('configure replication'), mode: 'parallel'},
   bootstrap: {id: 'mariadb-bootstrap', title: t('start the first database node'), mode: 'parallel'},
   accounts: {id: 'mariadb-accounts', title: t('create the databases and accounts'), mode: 'parallel'},
   join: {id: 'mariadb-join', title: t('join the other database nodes'), mode: 'rolling'},
   arbitrator: {id: 'mariadb-arbitrator', title: t('start the arbitrator'), mode: 'parallel'},
   restart: {id: 'mariadb-restart', title: t('restart database nodes whose settings changed'), mode: 'rolling'},
+} as const satisfies Record<string, Stage>;
+
+const tlsStages = {
+  settings: {id: 'mariadb-tls', title: t('require TLS for replication'), mode: 'parallel'},
+  arbitrator: {id: 'mariadb-tls-arbitrator', title: t('require TLS on the arbitrator'), mode: 'parallel'},
+  restart: {id: 'mariadb-tls-restart', title: t('restart the database nodes to require TLS'), mode: 'rolling'},
 } as const satisfies Record<string, Stage>;
 
 export const mariadbPhase: Phase = {
@@ -67,29 +80,55 @@ function planMariadb(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   const reserved = reservedAccountBlockers(config);
   if (reserved.length > 0) return {kind: 'refusal', findings: reserved};
   if (decision.kind === 'refuse') return {kind: 'refusal', findings: decision.findings};
+  const oldProviders = oldProviderBlockers(evidence);
+  if (oldProviders.length > 0) return {kind: 'refusal', findings: oldProviders};
   const runningHosts = decision.kind === 'join' ? decision.primary : [];
   const first = runningHosts[0] ?? (decision.kind === 'join' ? undefined : decision.on);
   if (first === undefined) return {kind: 'part', stages: [], steps: [], notes: [], decidedBy: {}};
   const archive = archiveSetup(config);
+  const tls = firstTlsMode(evidence);
+  const secondPass = tls === 'optional' ? requireTls(first, snapshot, config) : noStages;
   return {
     kind: 'part',
-    stages: [...Object.values(stages), ...archive.stages, recoveryStage],
+    stages: [...Object.values(stages), ...secondPass.stages, ...archive.stages, recoveryStage],
     steps: [
       ...controllers.flatMap((controller) => [
+        laterOptionsStep(stages.server.id, controller.hostname),
         ...serverSteps(stages.server.id, controller, evidence, snapshot, config),
         ...dumpPasswordSteps(stages.server.id, controller.hostname, config),
         ...backupScriptSteps(stages.server.id, controller.hostname, config),
       ]),
+      ...evidence.map((node) =>
+        replicationSettingsStep(stages.replication.id, node.host, tls, restartMarks(node), config),
+      ),
       ...bootstrapSteps(stages.bootstrap.id, decision, config),
       ...accountSteps(stages.accounts.id, first, config),
-      ...joinSteps(stages.join.id, first, runningHosts, config, decision.kind === 'first-bootstrap'),
-      ...arbitratorSteps(stages.arbitrator.id, first, snapshot, config),
-      ...restartSteps(stages.restart.id, runningHosts, config),
+      ...joinSteps(stages.join.id, first, runningHosts, config),
+      ...arbitratorSteps(stages.arbitrator.id, first, tls, snapshot, config),
+      ...restartSteps(stages.restart.id, runningHosts, tls, config),
+      ...secondPass.steps,
       ...archive.steps,
       ...recoverySteps(config),
     ],
     notes: [...galeraNotes(config), ...dumpPasswordNotes(config)],
     decidedBy: {...decidedBy(decision), size: galeraSize(config), arbitrator: arbitratorOf(config)?.hostname ?? 'none'},
+  };
+}
+
+/** The second rolling restart. If it is interrupted, no server is without TLS, so the next plan finishes it in one pass. */
+function requireTls(primaryHost: HostName, snapshot: Snapshot, config: ClusterConfig): PlanFragment {
+  const hosts = hostnames(controllersWith(config, 'mariadb'));
+  const allUseTls = hosts.map((host) => checkOn(host, 'galera-tls'));
+  return {
+    stages: Object.values(tlsStages),
+    steps: [
+      ...hosts.map((on) => ({
+        ...replicationSettingsStep(tlsStages.settings.id, on, 'required', [mariadbMark], config),
+        before: allUseTls,
+      })),
+      ...arbitratorSteps(tlsStages.arbitrator.id, primaryHost, 'required', snapshot, config),
+      ...restartSteps(tlsStages.restart.id, hosts, 'required', config),
+    ],
   };
 }
 

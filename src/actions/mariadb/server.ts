@@ -3,6 +3,7 @@
 import {galeraFinding} from '../../cluster/galera-bootstrap/findings.ts';
 import {arbitratorOf} from '../../cluster/mariadb.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
+import type {Argv} from '../../core/argv.ts';
 import type {Check} from '../../core/check.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {ExecOperation} from '../../core/operation.ts';
@@ -54,6 +55,16 @@ export function restartPreconditions(on: HostName, hosts: readonly HostName[], s
 export const mariadbUnit = 'mariadb.service';
 /** The restart marker that is set when a running server's settings change. A stopped server needs none. */
 export const mariadbMark = 'mariadb';
+export const markerDirectory = '/var/lib/hpcha/pending';
+
+export const bootstrapCommand: Argv = [
+  'systemd-run',
+  '--unit=hpcha-galera-bootstrap',
+  '--collect',
+  '--wait',
+  '--quiet',
+  'galera_new_cluster',
+];
 
 /** The `unless` of every operation that creates a Primary component. */
 export const isPrimaryAlready: ExecOperation['unless'] = {

@@ -4,6 +4,7 @@ import {t} from '../../text/phrases.ts';
 import {inputError} from '../input-validation.ts';
 import {backupRotation} from './backup.ts';
 import {databaseRotation} from './database.ts';
+import {galeraCaRotation} from './galera-ca.ts';
 import {vipSshRotation, webCaRotation} from './identities.ts';
 import {monitorRotation} from './monitor.ts';
 import {mungeRotation} from './munge.ts';
@@ -22,6 +23,7 @@ export const rotations: ReadonlyMap<string, Rotation> = new Map([
   ['second-factor', secondFactorRotation],
   ['web-ca', webCaRotation],
   ['slurm-ca', slurmCaRotation],
+  ['galera-ca', galeraCaRotation],
   ['vip-ssh', vipSshRotation],
   ['backup', backupRotation],
 ]);

@@ -2,6 +2,7 @@
 
 import type {ClusterConfig} from '../../config/schema.ts';
 import {generatedSecretsDirectory} from '../../core/secret.ts';
+import {galeraTlsDirectory} from '../../core/written-files.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {scriptsDirectory, systemdDirectory} from '../web/paths.ts';
 
@@ -52,14 +53,14 @@ export function installedServices(config: ClusterConfig): readonly InstalledServ
       evidence: [dropInsOf('mariadb')],
       units: ['mariadb.service'],
       packages: ['mariadb-server*', 'mariadb-client*', 'mariadb-backup', 'mariadb-plugin-*', 'galera-[34]'],
-      data: ['/var/lib/mysql', '/etc/mysql/debian.cnf', '/etc/mysql/mariadb.conf.d/*-hpcha*.cnf'],
+      data: ['/var/lib/mysql', '/etc/mysql/debian.cnf', '/etc/mysql/mariadb.conf.d/*-hpcha*.cnf', galeraTlsDirectory],
     },
     {
       name: 'garb',
       evidence: [dropInsOf('garb')],
       units: ['garb.service'],
       packages: ['galera-arbitrator-*'],
-      data: ['/etc/default/garb'],
+      data: ['/etc/default/garb', galeraTlsDirectory],
     },
     {
       name: 'redis',
@@ -102,6 +103,7 @@ export const ownFiles: readonly string[] = [
   `${systemdDirectory}/*.wants/hpcha-*`,
   `${systemdDirectory}/hpcha-*`,
   `${systemdDirectory}/*.d/hpcha*.conf`,
+  `${systemdDirectory}/user-*.slice.d/20-hpcha.conf`,
   '/run/systemd/system/*.d/hpcha*.conf',
   '/etc/systemd/network/*.d/hpcha.conf',
   '/etc/systemd/system-generators/hpcha-*',

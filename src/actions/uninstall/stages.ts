@@ -10,6 +10,7 @@ import {mariadbDefaultsFile} from '../../core/written-files.ts';
 import {t} from '../../text/phrases.ts';
 import {exitsZero, idempotentProgram, shellProgram, verifyCommand} from '../command-operations.ts';
 import {hostsFiles} from '../host/deploy-hosts-file.ts';
+import {arbitratorGroup} from '../mariadb/tls.ts';
 import {type HostStep, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {surveyOf} from '../platform.ts';
 import {slurmControl} from '../slurm/control.ts';
@@ -146,6 +147,15 @@ export function purgeData(uninstallation: Uninstallation): PlanFragment {
         kind: 'exec',
         argv: ['userdel', webAccount],
         unless: {argv: ['getent', 'passwd', webAccount], expect: {kind: 'exit', codes: [2]}},
+      },
+    },
+    {
+      on,
+      title: t("delete the group that can read the arbitrator's key"),
+      operation: {
+        kind: 'exec',
+        argv: ['groupdel', arbitratorGroup],
+        unless: {argv: ['getent', 'group', arbitratorGroup], expect: {kind: 'exit', codes: [2]}},
       },
     },
     {

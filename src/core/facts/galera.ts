@@ -11,6 +11,9 @@ export type GrastateFacts = {
   readonly safeToBootstrap: boolean | null;
 };
 
+/** With `optional`, a member uses TLS where it can, and still accepts plaintext connections (socket.dynamic). */
+export type GaleraTlsMode = 'off' | 'optional' | 'required';
+
 export type GaleraFacts = {
   readonly unit: UnitFacts;
   readonly process: 'none' | 'running' | 'sst' | 'unknown';
@@ -33,6 +36,8 @@ export type GaleraFacts = {
   readonly configuredName: string | null;
   /** The option file whose value of `configuredAddress` takes effect. */
   readonly addressFile?: string;
+  /** The TLS mode of the running server. It is absent unless the option files show that hpcha-tui configured it. */
+  readonly managedTls?: GaleraTlsMode;
   /** The datadir if it is not /var/lib/mysql. The facts that are read from the data files are then meaningless. */
   readonly otherDatadir?: string;
   /** Leftovers that would turn the next start into a bootstrap (docs/development/services.md#galera-facts). */

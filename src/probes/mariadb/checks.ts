@@ -1,6 +1,7 @@
 // The Galera checks that plans may name. Running servers are queried by SQL, and stopped ones by their files.
 
 import {committedSeqno} from '../../cluster/galera-seqno.ts';
+import {tlsModeOf} from '../../cluster/galera-tls.ts';
 import {incomingHosts, inPrimary, zeroUuid} from '../../cluster/mariadb.ts';
 import type {CheckResult} from '../../core/check.ts';
 import {concat} from '../../core/message.ts';
@@ -17,6 +18,7 @@ import {
   galeraRecordTimesCommand,
   galeraStateCommand,
   galeraStatusQuery,
+  galeraVariablesQuery,
 } from './commands.ts';
 import {parseDatadir, parseGrastate} from './parse-datadir.ts';
 import {parseGaleraRecords} from './parse-recovery.ts';
@@ -129,6 +131,14 @@ export const galeraChecks = {
     const shown = (status: Status) =>
       `${(status['wsrep_cluster_state_uuid'] ?? '').slice(0, 8)} with ${incomingHosts(status).join(', ') || '?'}`;
     return holds(same && !areDisjoint, `here ${shown(own)}, ${other} ${shown(theirs)}`);
+  },
+
+  /** Holds if the running server uses TLS. With the argument `required`, it must also refuse plaintext. */
+  'galera-tls': async (context, args, signal) => {
+    const rows = await context.inspector(context.host).query(galeraVariablesQuery, signal, {timeoutMs: 5_000});
+    const mode = tlsModeOf(rows.find((row) => row['Variable_name'] === 'wsrep_provider_options')?.['Value'] ?? '');
+    if (mode === 'required' || (mode === 'optional' && args['required'] !== true)) return yes(`TLS: ${mode}`);
+    return no(t('the server accepts Galera connections without TLS; run `hpcha-tui setup`'));
   },
 
   /** Holds if there is no server process and no state transfer, and the unit is inactive or failed. */

@@ -1,7 +1,7 @@
 // Judges the Galera settings that make a restart or a power failure dangerous (L03, L13, L14,
 // docs/development/services.md#posture-lints).
 
-import {periodSeconds, providerOption} from '../../cluster/galera-options.ts';
+import {isEnabled, periodSeconds, providerOption} from '../../cluster/galera-options.ts';
 import {committedSeqno} from '../../cluster/galera-seqno.ts';
 import {addressMembers, type GaleraView, isGalera, type RespondingMember} from '../../cluster/mariadb.ts';
 import {replicationAddress} from '../../config/networks.ts';
@@ -97,11 +97,13 @@ function settingFindings(input: JudgeInput, host: HostName, facts: GaleraFacts):
       remedy,
     );
   const options = variables['wsrep_provider_options'] ?? '';
-  const dangerous = ['pc.ignore_quorum', 'pc.ignore_sb'].filter((name) => isTrue(providerOption(options, name)));
+  const dangerous = ['pc.ignore_quorum', 'pc.ignore_sb'].filter((name) => isEnabled(providerOption(options, name)));
   const reject = variables['wsrep_reject_queries'] ?? 'NONE';
   const isConfigured = input.config.database.flush_at_commit === 0;
   return [
     ...dangerous.map((name) => finding('GaleraIgnoresQuorum', 'critical', {option: name})),
+    ...(facts.managedTls === 'off' ? [finding('GaleraWithoutTls', 'warning', {}, 'start')] : []),
+    ...(facts.managedTls === 'optional' ? [finding('GaleraAcceptsPlaintext', 'warning', {}, 'start')] : []),
     ...(variables['innodb_flush_log_at_trx_commit'] === '0'
       ? [finding('GaleraFlushOff', isConfigured ? 'info' : 'warning', {}, isConfigured ? undefined : 'start')]
       : []),
@@ -116,10 +118,6 @@ function slowDetection(options: string): readonly FindingParams<'GaleraSlowDetec
   const suspect = providerOption(options, 'evs.suspect_timeout') ?? '';
   const seconds = periodSeconds(suspect);
   return seconds !== null && seconds >= 5 ? [{suspect, seconds: Math.round(seconds + 1)}] : [];
-}
-
-function isTrue(value: string | undefined): boolean {
-  return /^(true|yes|on|1)$/i.test(value ?? '');
 }
 
 /** Checks what must be the same on all nodes: the cluster name and the versions. */

@@ -1,6 +1,7 @@
 // Reads MariaDB and Galera on one controller: its files and processes, and its status if the server responds to SQL.
 
 import {comparingHost} from '../../cluster/galera-comparison.ts';
+import {runningTlsMode} from '../../cluster/galera-tls.ts';
 import {addressMembers, incomingHosts, zeroUuid} from '../../cluster/mariadb.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {isHpchaError} from '../../core/error.ts';
@@ -9,6 +10,7 @@ import type {UnitFacts} from '../../core/facts/host.ts';
 import {parseComparison} from '../../core/galera-comparison.ts';
 import type {Text} from '../../core/message.ts';
 import {isRunning} from '../../core/service.ts';
+import {serverSettingsFile} from '../../core/written-files.ts';
 import type {HostReader} from '../../transport/host.ts';
 import {canonicalName, withAliases} from '../host-names.ts';
 import type {OptionFiles} from '../option-files.ts';
@@ -80,6 +82,7 @@ export const galeraProbe: PerHostProbeDefinition<'mariadb'> = {
       variables: sql.variables,
       sqlError: sql.error,
       ...comparisonFacts(answers),
+      ...tlsFacts(sql, options),
       ...fileFacts(answers, listing, reader, options, sql.variables?.['version']),
     };
     const isElsewhere =
@@ -95,6 +98,12 @@ export const galeraProbe: PerHostProbeDefinition<'mariadb'> = {
     );
   },
 };
+
+/** A cluster that another tool has set up is only monitored, and `setup` could not add TLS to it. */
+function tlsFacts(sql: SqlStatus, options: OptionFiles | null): Pick<GaleraFacts, 'managedTls'> {
+  const managedTls = runningTlsMode(sql);
+  return managedTls !== undefined && options?.has(serverSettingsFile) === true ? {managedTls} : {};
+}
 
 function comparisonFacts(answers: ResultsByName): Pick<GaleraFacts, 'comparison' | 'awaitsComparisonSince'> {
   const result = answers.get(catalogue.galeraComparisonCommand().name);

@@ -182,6 +182,18 @@ export const galeraAdvice = {
     en: 'Set the option to false in `wsrep_provider_options`, in the running server and in the option files.',
     ko: '실행 중인 서버와 옵션 파일의 `wsrep_provider_options`에서 해당 옵션을 false로 설정하십시오.',
   },
+  GaleraWithoutTls: {
+    remedy: {
+      en: 'Run `hpcha-tui start --phase 2`. It turns TLS on with two rolling restarts.',
+      ko: '`hpcha-tui start --phase 2`를 실행하십시오. 순차 재시작 두 번으로 TLS를 켭니다.',
+    },
+  },
+  GaleraAcceptsPlaintext: {
+    remedy: {
+      en: 'Run `hpcha-tui start --phase 2`. It finishes the change to TLS.',
+      ko: '`hpcha-tui start --phase 2`를 실행하십시오. TLS 전환을 마무리합니다.',
+    },
+  },
   GaleraFlushOff: {
     remedy: {
       en: 'Set `database.flush_at_commit: 1` and run `hpcha-tui start --phase 2`.',

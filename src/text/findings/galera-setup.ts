@@ -14,6 +14,16 @@ export const galeraSetupMessages = defineMessages({
       '쓰기 클라이언트를 중지한 뒤 hpcha-tui resolve-split-brain으로 남길 쪽을 선택하십시오.',
     ],
   }),
+  GaleraTooOldForTls: refusal({
+    en: [
+      'Galera {version} on {host} cannot turn TLS on while the cluster runs. That needs 26.4.8 or later.',
+      'Upgrade the package galera-4 and restart MariaDB, on one server at a time. Or run hpcha-tui stop, and then repeat this command.',
+    ],
+    ko: [
+      '{host}의 Galera {version}은(는) 클러스터 실행 중에 TLS를 켤 수 없습니다. 26.4.8 이상이 필요합니다.',
+      '서버마다 차례로 galera-4 패키지를 업그레이드하고 MariaDB를 재시작하십시오. 또는 hpcha-tui stop을 실행한 뒤 이 명령을 다시 실행하십시오.',
+    ],
+  }),
   GaleraOtherCluster: refusal({
     en: [
       'The database on {host} belongs to the cluster "{found}", but the configuration specifies "{wanted}". It is left unchanged.',

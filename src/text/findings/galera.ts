@@ -198,6 +198,14 @@ export const galeraMessages = defineMessages({
     en: '{option} is enabled on {host}; after a network partition both sides would accept writes',
     ko: '{host}에 {option}이(가) 켜져 있습니다. 네트워크가 단절되면 양쪽 모두 쓰기를 허용합니다',
   },
+  GaleraWithoutTls: {
+    en: 'Galera on {host} replicates without TLS, and asks a joiner for no certificate',
+    ko: '{host}의 Galera가 TLS 없이 복제하며 합류하는 노드에 인증서를 요구하지 않습니다',
+  },
+  GaleraAcceptsPlaintext: {
+    en: 'Galera on {host} uses TLS, but still accepts members without it',
+    ko: '{host}의 Galera가 TLS를 사용하지만 TLS 없는 멤버도 아직 허용합니다',
+  },
   GaleraFlushOff: {
     en: 'innodb_flush_log_at_trx_commit is 0 on {host}; a power outage of all controllers would lose acknowledged commits',
     ko: '{host}의 innodb_flush_log_at_trx_commit이 0입니다. 모든 컨트롤러가 정전되면 완료 응답을 받은 커밋이 유실됩니다',

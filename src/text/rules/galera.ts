@@ -167,6 +167,14 @@ export const galeraRules = {
     en: 'Critical if pc.ignore_quorum or pc.ignore_sb is enabled.',
     ko: '심각: pc.ignore_quorum 또는 pc.ignore_sb가 켜져 있는 경우.',
   },
+  GaleraWithoutTls: {
+    en: 'Warning if socket.ssl is off on a server that hpcha-tui has configured.',
+    ko: '경고: hpcha-tui가 설정한 서버에서 socket.ssl이 꺼져 있는 경우.',
+  },
+  GaleraAcceptsPlaintext: {
+    en: 'Warning if socket.dynamic is on, on a server that hpcha-tui has configured.',
+    ko: '경고: hpcha-tui가 설정한 서버에서 socket.dynamic이 켜져 있는 경우.',
+  },
   GaleraFlushOff: {
     en: 'Warning if innodb_flush_log_at_trx_commit is 0. Info if the configuration requests that value.',
     ko: '경고: innodb_flush_log_at_trx_commit이 0인 경우. 정보: 설정에서 그 값을 지정한 경우.',

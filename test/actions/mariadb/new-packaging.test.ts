@@ -78,6 +78,16 @@ describe('the data directory', () => {
   }
 
   it.each([
+    ['70-hpcha.cnf', 'off'],
+    ['60-galera.cnf', undefined],
+  ])('configured by %s has the managed TLS mode %s', async (name, managedTls) => {
+    const files = {...systemTables, [`/etc/mysql/mariadb.conf.d/${name}`]: '[mariadb]\nwsrep_on = ON\n'};
+    const query = async () => [{Variable_name: 'wsrep_provider_options', Value: 'socket.checksum = 2'}];
+    const facts = await galeraProbe.read({...stoppedServer(files), query}, {config}, new AbortController().signal);
+    expect(facts.managedTls).toBe(managedTls);
+  });
+
+  it.each([
     ['a database', ownDatabase, '/var/lib/mariadb'],
     ['only system tables', systemTables, undefined],
   ])('with %s in /var/lib/mariadb is probed correctly', async (_content, files, otherDatadir) => {

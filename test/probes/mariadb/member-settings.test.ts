@@ -8,6 +8,14 @@ import {codesOf, configOf, healthy} from '../support/readings.ts';
 const options = (text: string) => members({server2: {variables: {wsrep_provider_options: text}}});
 
 describe('provider options', () => {
+  it.each([
+    ['off', ['warning GaleraWithoutTls server2']],
+    ['optional', ['warning GaleraAcceptsPlaintext server2']],
+    ['required', []],
+  ] as const)('with TLS %s are reported unless they exclude members without a certificate', (managedTls, codes) => {
+    expect(verdict(members({server2: {facts: {managedTls}}})).codes).toEqual(codes);
+  });
+
   it.each(['pc.ignore_quorum', 'pc.ignore_sb'])('that switch %s on are critical on that server', (name) => {
     for (const on of ['true', 'YES', '1']) {
       const {codes, params, mariadb} = verdict(options(`gcache.size = 128M; ${name} = ${on}; pc.weight = 1`));
