@@ -8,7 +8,7 @@ import {t} from '../../text/phrases.ts';
 import type {BootstrapCase} from './bootstrap-case.ts';
 import {decideBootstrap} from './decide.ts';
 import type {BootstrapDecision} from './decision.ts';
-import type {SeenNode} from './evidence.ts';
+import {isStarting, type SeenNode} from './evidence.ts';
 import {galeraFinding} from './findings.ts';
 import {leavesStopped, serversInMaintenance} from './maintenance.ts';
 import {positionOf} from './position.ts';
@@ -61,8 +61,7 @@ function decisionBlockers(decision: BootstrapDecision, given: BootstrapCase): re
     case 'await-start':
       return [stillStarting(decision.on)];
     case 'stop': {
-      const isYoung = (host: HostName): boolean => (given.recovery[host]?.serverAgeSeconds ?? 0) < restoreWindowSeconds;
-      const young = decision.on.filter(isYoung);
+      const young = decision.on.filter((host) => mayStillRestore(host, given));
       return young.length === 0 ? [] : [stillStarting(young)];
     }
     case 'rebuild':
@@ -80,6 +79,13 @@ function decisionBlockers(decision: BootstrapDecision, given: BootstrapCase): re
     default:
       return [];
   }
+}
+
+/** A server that is still starting can restore nothing without a saved view. */
+function mayStillRestore(host: HostName, {seen, recovery}: BootstrapCase): boolean {
+  const {savedView, serverAgeSeconds = 0} = recovery[host] ?? {};
+  const hasNothingToRestore = savedView === null && seen.some((node) => node.host === host && isStarting(node.facts));
+  return serverAgeSeconds < restoreWindowSeconds && !hasNothingToRestore;
 }
 
 /** An empty data directory may be a disk that failed to mount, and that disk may hold the newest commits. */

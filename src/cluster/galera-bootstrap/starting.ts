@@ -3,6 +3,7 @@
 import {applyOverrides} from '../../core/finding.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
+import {addressMembers} from '../mariadb.ts';
 import {decideAtRest} from './at-rest.ts';
 import type {BootstrapCase} from './bootstrap-case.ts';
 import type {BootstrapDecision} from './decision.ts';
@@ -20,7 +21,8 @@ export function decideStarting(given: BootstrapCase): BootstrapDecision | undefi
   const busy = given.seen.filter(({facts}) => isUp(facts) && (facts.status === null || facts.process === 'sst'));
   if (busy.length === 0) return undefined;
   const {blockers} = applyOverrides(unreachableNodeFindings(given), given.overrides);
-  const undecided = busy.filter((node) => !waitsForever(node, given));
+  const isHopeless = cannotFindPrimary(given);
+  const undecided = isHopeless ? [] : busy.filter((node) => !waitsForever(node, given));
   const stuck = undecided.filter((node) => !hasJustStarted(node, given));
   if (blockers.length > 0 || stuck.length > 0) {
     const findings = stuck.map(({host, facts}) => galeraFinding('GaleraBootstrapBusy', host, {state: stateOf(facts)}));
@@ -28,9 +30,10 @@ export function decideStarting(given: BootstrapCase): BootstrapDecision | undefi
   }
   if (undecided.length > 0) return {kind: 'await-start', row: 'B3', on: undecided.map(({host}) => host)};
   const on = busy.map(({host}) => host);
-  const why = t('MariaDB on {hosts} is waiting for missing members of its last Primary component', {
-    hosts: on.join(', '),
-  });
+  const hosts = on.join(', ');
+  const why = isHopeless
+    ? t('MariaDB on {hosts} is waiting for a Primary component, and no server can form one', {hosts})
+    : t('MariaDB on {hosts} is waiting for missing members of its last Primary component', {hosts});
   const [view] = savedViewIds(given);
   const tried = busy.length === given.hosts.length && view !== undefined ? {viewTried: view} : {};
   return {kind: 'stop', row: 'B3', on, why, ...tried, thenRecover: unknownAfterKill(on, tried, given)};
@@ -48,6 +51,24 @@ function unknownAfterKill(
   );
   const next = decideAtRest({...given, recovery});
   return next.kind === 'recover' ? next.on : [];
+}
+
+/**
+ * A Primary component comes only from a bootstrap, a saved view or a member that has kept running. Without any of them,
+ * the servers would wait out pc.wait_prim_timeout in vain, as they do after a restart on all controllers.
+ */
+function cannotFindPrimary(given: BootstrapCase): boolean {
+  const mayHaveOtherMembers = given.unseen.length > 0 || given.arbitrators > 0;
+  return !mayHaveOtherMembers && given.seen.every((node) => !isUp(node.facts) || onlyLooksForPeers(node, given));
+}
+
+function onlyLooksForPeers({host, facts}: SeenNode, {hosts, recovery}: BootstrapCase): boolean {
+  const hasNoSavedView = facts.gvwstate === 'none' && recovery[host]?.savedView === null;
+  const members = addressMembers(facts.configuredAddress ?? '') ?? [];
+  const mayBootstrap = facts.bootstrapLeftovers.length > 0 || members.length === 0;
+  // The Galera port opens after the crash recovery, which is never interrupted.
+  const isListening = hosts.some((peer) => recovery[peer]?.answers[host] === true);
+  return isStarting(facts) && hasNoSavedView && !mayBootstrap && isListening;
 }
 
 function hasJustStarted({host, facts}: SeenNode, {recovery}: BootstrapCase): boolean {

@@ -4,7 +4,7 @@ import {startWindowSeconds} from '../../../cluster/galera-bootstrap/starting.ts'
 import type {PlanResult} from '../../../core/plan.ts';
 import type {Clock} from '../../../runner/clock.ts';
 
-const pollMs = 3_000;
+const pollMs = 1_000;
 
 /**
  * Plans again while the only obstacle is a server that has just started. Leaving that to the next attempt would add the
