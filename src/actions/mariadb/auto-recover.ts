@@ -15,6 +15,7 @@ import {pastRunBlockers} from '../past-runs.ts';
 import {inSequence, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {type ActionableDecision, planDecision} from './bootstrap-galera.ts';
 import {bootstrapTable} from './bootstrap-table.ts';
+import {withHeldStop} from './held-stops.ts';
 
 /** `bootstrap-galera` takes several runs, and releases the lock while the operator reads the next plan. */
 const operatorPauseMs = 60_000;
@@ -31,7 +32,9 @@ export function planAutomaticRecovery(context: ActionContext<object>): PlanResul
   const blockers = [...operatorBlockers(context, decision), ...retryBlockers(context)];
   if (blockers.length > 0) return {kind: 'refusal', findings: blockers, evidence: bootstrapTable(bootstrap)};
   const result = planDecision(decision, bootstrap, config);
-  const withIntent = inSequence(recordIntent(decision, recoveringHosts(bootstrap)), result.plan);
+  const hosts = recoveringHosts(bootstrap);
+  const steps = result.plan.steps.map((step) => (hosts.includes(step.on) ? withHeldStop(step) : step));
+  const withIntent = inSequence(recordIntent(decision, hosts), {stages: result.plan.stages, steps});
   return {...result, plan: {...result.plan, ...withIntent, action: automaticRecoveryAction}};
 }
 

@@ -63,11 +63,18 @@ export function pcBootstrapSteps(
   ];
 }
 
+export const withdrawStage: Stage = {
+  id: 'pc-withdraw',
+  title: t('stop the nodes after a failed attempt'),
+  mode: 'parallel',
+  when: 'after-failure',
+};
+
 export const pcRecoveryStages: readonly Stage[] = [
   {id: 'pc-note', title: t('record this recovery attempt'), mode: 'parallel'},
   {id: 'pc-start', title: t('start all database nodes together'), mode: 'parallel'},
   {id: 'pc-formed', title: t('verify the recovered component'), mode: 'rolling'},
-  {id: 'pc-withdraw', title: t('stop the nodes after a failed attempt'), mode: 'parallel', when: 'after-failure'},
+  withdrawStage,
   {id: 'pc-prove', title: t('verify replication'), mode: 'rolling'},
 ];
 
@@ -118,7 +125,7 @@ export function pcRecoverySteps({hosts, view}: PcRecovery, config: ClusterConfig
     ),
     ...hosts.map((on) =>
       step({
-        stage: 'pc-withdraw',
+        stage: withdrawStage.id,
         on,
         title: t('stop mariadb if it did not become Primary'),
         operation: {

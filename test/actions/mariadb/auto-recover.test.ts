@@ -4,6 +4,7 @@ import {describe, expect, it} from 'vitest';
 import {planAutomaticRecovery} from '../../../src/actions/mariadb/auto-recover.ts';
 import {planBootstrap} from '../../../src/actions/mariadb/bootstrap-galera.ts';
 import {recoverySteps} from '../../../src/actions/mariadb/deploy-recovery.ts';
+import {withHeldStop} from '../../../src/actions/mariadb/held-stops.ts';
 import {mariadbDrain} from '../../../src/actions/mariadb/leave.ts';
 import {stopMariadb} from '../../../src/actions/mariadb/stop.ts';
 import {zeroUuid} from '../../../src/cluster/mariadb.ts';
@@ -56,7 +57,9 @@ describe('the automatic recovery runs', () => {
     const [automatic, manual] = [ask(nodes), planBootstrap(contextOf(nodes))];
     if (automatic.kind === 'refusal' || manual.kind === 'refusal') throw new Error('refused');
     expect(automatic.plan).toMatchObject({action: 'auto-recover-galera', decidedBy});
-    expect(automatic.plan.steps.filter(({stage}) => stage !== 'galera-intent')).toEqual(manual.plan.steps);
+    expect(automatic.plan.steps.filter(({stage}) => stage !== 'galera-intent')).toEqual(
+      manual.plan.steps.map(withHeldStop),
+    );
   });
 
   it.each([
