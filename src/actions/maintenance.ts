@@ -227,13 +227,13 @@ function redisRebalanceSteps(
 }
 
 /**
- * Without the lease, the first SlurmctldHost becomes active again when it starts
+ * With Slurm's own backup controllers, the first SlurmctldHost becomes active again when it starts
  * (docs/development/services.md#slurm-takeover). The plan announces this second short interruption.
  */
 function slurmFailbackNotes({snapshot, config, input}: ActionContext<MaintenanceInput>): readonly Finding[] {
   const control = slurmControl(snapshot, config);
   const stopped = !isRunning(readingValue(readingOf(snapshot, 'slurm', input.host))?.slurmctld);
-  if (control.isLeased || control.order[0] !== input.host || !stopped) return [];
+  if (control.isLeased || control.isManual || control.order[0] !== input.host || !stopped) return [];
   return [{code: 'PartMovesSlurm', level: 'info', where: input.host, service: 'slurm', params: {to: input.host}}];
 }
 

@@ -3,6 +3,7 @@
 import type {SlurmFacts} from '../core/facts/slurm.ts';
 import {type HostName, isRunning} from '../core/service.ts';
 import {shortName} from '../core/short-name.ts';
+import type {ManualRole} from '../core/slurm-manual-failover.ts';
 import {presenceFromPeers} from './presence.ts';
 import {type Observed, type ServiceHost, serviceHosts} from './service-hosts.ts';
 import {type LeaseView, leaseView} from './slurm-lease.ts';
@@ -26,6 +27,8 @@ export type SlurmView = {
   readonly heartbeat: Heartbeat | null;
   /** Null where Slurm's own backup controllers are in use. */
   readonly lease: LeaseView | null;
+  /** Only the controller that the state names runs slurmctld, and there is no automatic failover. */
+  readonly isManual: boolean;
   /**
    * The host of the active slurmctld. Without the lease, it is the writer of a heartbeat younger than SlurmctldTimeout,
    * unless that host is known to be down. A single controller is active if it is running.
@@ -46,6 +49,7 @@ export function slurmView(given: Observed): SlurmView {
   return {
     hosts,
     lease,
+    isManual: lease === null && hosts.some(({facts}) => facts?.manual !== undefined),
     order,
     isConfigured: conf != null,
     timeout,
@@ -81,6 +85,16 @@ export function isLeaseStandby({facts}: Pick<SlurmHost, 'facts'>): boolean {
   return facts !== null && canAuthenticate(facts) && supervisor?.role === 'standby' && supervisor.problem === null;
 }
 
+export function manualRoleOf({facts}: Pick<SlurmHost, 'facts'>): ManualRole | null {
+  return isRunning(facts?.slurmctld) ? (facts?.manual?.role ?? null) : null;
+}
+
+/** Its unit runs, but has started no slurmctld. */
+export function isWaitingForTakeover(host: Pick<SlurmHost, 'facts'>): boolean {
+  const role = manualRoleOf(host);
+  return role === 'standby' || role === 'waiting';
+}
+
 function newestHeartbeat(hosts: readonly SlurmHost[]): Heartbeat | null {
   const beats = hosts.flatMap((host) => (host.facts?.heartbeat == null ? [] : [host.facts.heartbeat]));
   return [...beats].sort((a, b) => b.writtenAt - a.writtenAt || a.ageSeconds - b.ageSeconds)[0] ?? null;
@@ -99,7 +113,7 @@ function activeByHeartbeat(
 
 /** Its slurmctld is stopped, or the peers confirm that the whole controller is down. */
 export function isSlurmctldDown(given: Observed, host: SlurmHost): boolean {
-  if (host.facts !== null) return !isRunning(host.facts.slurmctld);
+  if (host.facts !== null) return !isRunning(host.facts.slurmctld) || isWaitingForTakeover(host);
   return host.reading.kind === 'lost' && presenceFromPeers(given, host.host).presence === 'lost';
 }
 

@@ -187,6 +187,11 @@ export function hasSlurmLease(config: ClusterConfig): boolean {
   return controllersWith(config, 'slurm').length > 1 && leaseVoters(config).length > 2;
 }
 
+/** Whether slurmctld has a standby, to which only an operator can move it. */
+export function hasManualSlurmFailover(config: ClusterConfig): boolean {
+  return controllersWith(config, 'slurm').length > 1 && !hasSlurmLease(config);
+}
+
 /** The addresses of all hosts. A controller that also computes may list other addresses in each of its two entries. */
 export function clusterAddresses({nodes}: ClusterConfig): readonly string[] {
   return addressesOf([...nodes.controllers, ...nodes.compute_nodes]);

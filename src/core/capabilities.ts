@@ -45,8 +45,8 @@ const capabilities = {
   accountingNoticesPowerLoss: {program: 'slurm', from: '22.05'},
   /** `scontrol ping` prints nothing until it has queried all controllers (Slurm 23.02, ping_all_controllers). */
   pingAnswersAtOnce: {program: 'slurm', from: '23.02'},
-  /** slurmctld keeps its port open while it does not respond to requests (Slurm, NEWS of 23.11.2). */
-  portOpenWhileDeaf: {program: 'slurm', from: '23.11.2'},
+  /** `slurmctld --systemd` survives a reconfiguration that fails (Slurm 23.11, controller.c, _try_to_reconfig). */
+  hasSystemdMode: {program: 'slurm', from: '23.11'},
   /** The packaged units run as `slurm`, with their own directory in /run (Slurm 23.11, etc/slurmdbd.service.in). */
   unitsRunAsSlurm: {program: 'slurm', from: '23.11'},
   /**

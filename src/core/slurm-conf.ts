@@ -74,14 +74,6 @@ export function slurmEntities(
   return found;
 }
 
-/**
- * The path of a slurm.conf that lists only one controller. Phase 4 writes these files for versions in which `scontrol
- * ping` waits for all controllers.
- */
-export function pingConfPath(address: string): string {
-  return `/usr/local/lib/hpcha/slurm-ping-${address}.conf`;
-}
-
 export type Gpus = {readonly type: string | undefined; readonly count: number};
 
 /** Parses a GRES list of slurm.conf or sinfo: `gpu:2`, `gpu:a100:4(S:0-1),nic:1`, `gpu:(null):1(IDX:0,2)`. */

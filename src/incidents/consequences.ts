@@ -133,7 +133,7 @@ const consequencesByService: Readonly<Partial<Record<ServiceId, Consequences>>> 
       'SlurmReplicaIncomplete',
     ],
     elsewhere: ['SlurmAccountingDown', 'SlurmAccountingQueue', 'SlurmClusterUnread', 'SlurmJobsNotSaved'],
-    outage: ['SlurmNoController', 'SlurmNobodyInControl', 'SlurmLeaseNoQuorum'],
+    outage: ['SlurmNoController', 'SlurmNobodyInControl', 'SlurmTakeoverNeeded', 'SlurmLeaseNoQuorum'],
     disturbs: ['web'],
   },
   keepalived: {

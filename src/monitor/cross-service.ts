@@ -166,8 +166,8 @@ function proxyFault(input: JudgeInput, host: HostName): readonly Text[] {
 
 /** X5: the active slurmctld cannot write its state, so a standby takes over once the heartbeat is old enough. */
 function takeoverFindings(input: JudgeInput): readonly Finding[] {
-  const {inControl, heartbeat, timeout} = slurmView(input);
-  if (inControl === null || heartbeat === null) return [];
+  const {inControl, heartbeat, timeout, isManual} = slurmView(input);
+  if (isManual || inControl === null || heartbeat === null) return [];
   const {host} = inControl;
   const facts = readingValue(readingOf(input.snapshot, 'glusterfs', host));
   if (facts === undefined || facts.mount === null) return [];

@@ -3,7 +3,7 @@
 
 import {describe, expect, it} from 'vitest';
 import {plannerOf} from '../../src/actions/registry.ts';
-import {retryUnit} from '../../src/actions/slurm/deploy-guards.ts';
+import {retryUnit} from '../../src/actions/slurm/paths.ts';
 import {leased} from '../support/slurm-lease.ts';
 import {planOf, withReadings} from './support/cluster.ts';
 import {followUnits} from './support/follow-units.ts';

@@ -86,9 +86,12 @@ it.each(['/other/slurm/state', '/site/slurm/state'])('moves the state to %s whil
 });
 
 // This needs the copy of the accounting data that slurmctld has saved by now (docs/slurm-failover.md#two-controllers).
-it('keeps the queue when the primary controller loses power', async () => {
+it('keeps the queue in a takeover from the primary controller, which has lost power', async () => {
   expect(await onFileServer(site, 'ls site/slurm/state')).toContain('assoc_mgr_state');
   await site.lab.poweroff('server1');
+  const codes = async () => (await statusOf(site.config)).status.findings.map(({code}) => code);
+  await expect.poll(codes, soon).toContain('SlurmTakeoverNeeded');
+  await site.run('takeover-slurm --override SlurmPeerUnseen:server1', 'server2');
   await expect.poll(async () => (await site.lab.ssh('node001', listJobs)).stdout.trim(), soon).toBe(before);
   await site.lab.poweron('server1');
   await site.calm(...expectedProblems);

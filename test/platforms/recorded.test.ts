@@ -18,12 +18,8 @@ describe.each([
     ['allow cluster traffic in ufw', 'proctrack/linuxproc', 'slurmdbd-watch'],
     ['slurm-wlm-mysql-plugin', '"glusterfs-cli"'],
   ],
-  ['bookworm', ['ssl http2 default_server', 'sentinel-pass'], ['slurm-ping', 'snapshot_isolation']],
-  [
-    'trixie',
-    ['http2 on', 'snapshot_isolation', 'etcd-server', 'valkey-server', '/run/slurmdbd/'],
-    ['redis-tools', 'slurm-ping'],
-  ],
+  ['bookworm', ['ssl http2 default_server', 'sentinel-pass'], ['snapshot_isolation']],
+  ['trixie', ['http2 on', 'snapshot_isolation', 'etcd-server', 'valkey-server', '/run/slurmdbd/'], ['redis-tools']],
 ])('%s', (release, has, lacks) => {
   const kept = JSON.parse(gunzipSync(readFileSync(join(import.meta.dirname, `${release}.json.gz`))).toString());
   const config = configOf(3, kept.config);

@@ -108,7 +108,7 @@ export function planRestoreFromSnapshot(context: Context, database: string | und
       stageFragment(
         'restore-slurm',
         t('start the Slurm controllers'),
-        controllerSteps(config, firstController(snapshot, config) === 'free' ? 'free' : 'needed'),
+        controllerSteps(config, firstController(snapshot, config)),
         {mode: 'rolling', when: 'always'},
       ),
     );

@@ -3,6 +3,7 @@
 import {
   hostNamed,
   isLeaseStandby,
+  manualRoleOf,
   pingedUp,
   recentHeartbeatWriters,
   type SlurmHost,
@@ -27,6 +28,8 @@ export type SlurmControl = {
   readonly nodes: readonly SlurmNode[];
   /** Whether the deployed cluster uses the lease. The configuration may ask for something else. */
   readonly isLeased: boolean;
+  /** Whether the deployed cluster has two controllers between which only an operator moves slurmctld. */
+  readonly isManual: boolean;
   /** The SlurmctldHost entries in failover order, as the host names of the configuration. */
   readonly order: readonly HostName[];
   /** The active controller, provided that it was read. Undefined if no readable controller is active. */
@@ -44,6 +47,7 @@ export function slurmControl(snapshot: Snapshot, config: ClusterConfig): SlurmCo
   return {
     nodes: view.hosts.map((host) => ({...host, why: whyUnseen(host)})),
     isLeased: view.lease !== null,
+    isManual: view.isManual,
     order: view.isConfigured ? view.order.map((name) => hostNamed(view.hosts, name)?.host ?? name) : [],
     inControl: inControl !== null && inControl.facts !== null ? inControl.host : undefined,
     writers: recentHeartbeatWriters(view),
@@ -70,8 +74,8 @@ export function unresponsiveActive(control: SlurmControl): HostName | undefined 
  * (docs/decisions/0023).
  */
 export function unresponsiveControllers(control: SlurmControl): readonly HostName[] {
-  // With the lease, standbys run no slurmctld, and the supervisor stops one that hangs.
-  if (control.isLeased) return [];
+  // Only Slurm's own backup controllers run a slurmctld on a standby.
+  if (control.isLeased || control.isManual) return [];
   return control.nodes
     .filter(
       (node) =>
@@ -95,7 +99,7 @@ export function standbyBlockers(host: HostName, control: SlurmControl, snapshot:
   const differs = (a: string | null | undefined, b: string | null | undefined): boolean =>
     a != null && b != null && a !== b;
   return [
-    ...(control.isLeased ? leaseBlockers(node, facts) : nativeBackupBlockers(node, facts, control, snapshot)),
+    ...failoverKindBlockers(node, facts, control, snapshot),
     ...(differs(facts.mungeKeyDigest, active?.mungeKeyDigest) ? [blocker(host, 'SlurmTargetKey')] : []),
     ...(differs(facts.configDigest, active?.configDigest) ? [blocker(host, 'SlurmTargetConfig')] : []),
     ...(clockSkewMs >= 1000 ? [blocker(host, 'SlurmTargetClock', {ms: Math.round(clockSkewMs)})] : []),
@@ -104,6 +108,25 @@ export function standbyBlockers(host: HostName, control: SlurmControl, snapshot:
 
 function blocker<Code extends FindingCode>(where: HostName, code: Code, ...[params = {}]: FindingArgs<Code>): Finding {
   return asFinding({code, level: 'critical', where, service: 'slurm', params});
+}
+
+function failoverKindBlockers(
+  node: SlurmNode,
+  facts: SlurmFacts,
+  control: SlurmControl,
+  snapshot: Snapshot,
+): readonly Finding[] {
+  if (control.isLeased) return leaseBlockers(node, facts);
+  return control.isManual ? manualBlockers(node, facts) : nativeBackupBlockers(node, facts, control, snapshot);
+}
+
+function manualBlockers(node: SlurmNode, {slurmctld, heartbeatError}: SlurmFacts): readonly Finding[] {
+  const {host} = node;
+  if (!isRunning(slurmctld)) return [blocker(host, 'SlurmTargetStopped', {state: slurmctld.active})];
+  if (heartbeatError !== null) return [blocker(host, 'SlurmTargetState', {why: heartbeatError})];
+  const role = manualRoleOf(node);
+  if (role === 'standby') return [];
+  return [blocker(host, 'SlurmTargetNotReady', {why: t('its role is {role}', {role: role ?? '?'})})];
 }
 
 function leaseBlockers(node: SlurmNode, {slurmctld, lease}: SlurmFacts): readonly Finding[] {

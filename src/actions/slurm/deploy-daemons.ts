@@ -1,6 +1,12 @@
 // Steps that start and restart Slurm's daemons in order: slurmdbd, the primary slurmctld, the standbys, then slurmd.
 
-import {accountingHosts, controllersWith, hasSlurmLease, slurmClusterName} from '../../config/hosts.ts';
+import {
+  accountingHosts,
+  controllersWith,
+  hasManualSlurmFailover,
+  hasSlurmLease,
+  slurmClusterName,
+} from '../../config/hosts.ts';
 import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Check} from '../../core/check.ts';
 import type {Step} from '../../core/plan.ts';
@@ -14,6 +20,7 @@ import {slurmControl} from './control.ts';
 import type {Daemon} from './deploy-files.ts';
 import type {FirstController} from './first-controller.ts';
 import {supervisorIsReady} from './lease/command.ts';
+import {roleIs} from './manual/deploy-manual.ts';
 import {slurmPaths} from './paths.ts';
 import {nodesUsableTimeoutMs} from './ping-interval.ts';
 
@@ -92,13 +99,15 @@ function slurmdbdRuns(bin: string): Check {
 
 /** The primary starts before the standbys, because it initializes a new state directory. */
 export function controllerSteps(config: ClusterConfig, first: FirstController): readonly Step[] {
-  return controllersWith(config, 'slurm').flatMap(({hostname}, index) => {
-    if (index === 0 && first === 'away') return [];
+  return controllersWith(config, 'slurm').map(({hostname}, index) => {
     const stage = index === 0 ? 'slurm-primary' : 'slurm-standbys';
-    const start = startStep(stage, hostname, 'slurmctld', controllerChecks(config, hostname), 60_000);
-    const unmasked = index === 0 && first === 'needed' ? {masked: false as const} : {};
+    // The state may name the second controller, which has not started yet.
+    const mayStandAlone = index === 0 && hasManualSlurmFailover(config);
+    const after = mayStandAlone ? [roleIs('active', 'standby')] : controllerChecks(config, hostname);
+    const start = startStep(stage, hostname, 'slurmctld', after, 60_000);
+    const unmasked = index === 0 && first === 'masked' ? {masked: false as const} : {};
     const before = hasSlurmLease(config) ? [] : mountChecks(config, slurmPaths(config).state, hostname);
-    return [{...start, operation: {...start.operation, ...unmasked}, before}];
+    return step({...start, operation: {...start.operation, ...unmasked}, before});
   });
 }
 
@@ -116,10 +125,14 @@ export function idleSupervisorRestarts(snapshot: Snapshot, config: ClusterConfig
 }
 
 /** Checks that this controller is ready, and that some controller is active. */
-export function controllerChecks(config: ClusterConfig, host: HostName): readonly Check[] {
+export function controllerChecks(
+  config: ClusterConfig,
+  host: HostName,
+  {isLeased, isManual} = {isLeased: hasSlurmLease(config), isManual: hasManualSlurmFailover(config)},
+): readonly Check[] {
   const {bin} = slurmPaths(config);
-  const isReady = hasSlurmLease(config) ? supervisorIsReady : check('slurmctld-answers', {bin, host});
-  return [isReady, check('slurm-in-control', {bin})];
+  const isReady = isManual ? roleIs('active', 'standby') : check('slurmctld-answers', {bin, host});
+  return [isLeased ? supervisorIsReady : isReady, check('slurm-in-control', {bin})];
 }
 
 export function nodeSteps(
@@ -166,14 +179,8 @@ function startStep(
  * Restarts the standbys before the primary, and the backup slurmdbd before the active one. Each must be up again before
  * the next one restarts (docs/development/services.md#galera-restart).
  */
-export function restartSteps(
-  config: ClusterConfig,
-  nodes: readonly ComputeNodeConfig[],
-  first: FirstController,
-): readonly Step[] {
-  const reversedControllers = controllersWith(config, 'slurm')
-    .slice(first === 'away' ? 1 : 0)
-    .reverse();
+export function restartSteps(config: ClusterConfig, nodes: readonly ComputeNodeConfig[]): readonly Step[] {
+  const reversedControllers = controllersWith(config, 'slurm').toReversed();
   return [
     ...accountingRestarts(config),
     ...reversedControllers.map(({hostname}) =>

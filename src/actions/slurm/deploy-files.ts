@@ -14,10 +14,10 @@ import {render} from '../render.ts';
 import {slurmDatabasePassword} from '../secret-refs.ts';
 import {step} from '../step.ts';
 import {withOptions} from './conf.ts';
-import {failureScript, gateCommand, guardSteps, isGuarded, retryUnit} from './deploy-guards.ts';
 import {fence, fenceSteps} from './lease/deploy-fence.ts';
 import {leaseUnitData} from './lease/deploy-lease.ts';
-import {type SlurmPaths, slurmPaths} from './paths.ts';
+import {manualFileSteps, manualUnitData} from './manual/deploy-manual.ts';
+import {retryUnit, type SlurmPaths, slurmPaths} from './paths.ts';
 
 export type Daemon = 'slurmctld' | 'slurmdbd' | 'slurmd';
 
@@ -116,11 +116,11 @@ export function unitSteps(
   const system = '/etc/systemd/system';
   const prefixSteps = paths.prefix === null ? [] : prefixUnitSteps(stage, on, paths, daemon);
   const path = `${system}/${daemon}.service.d/hpcha.conf`;
-  const dropIn = writeStep(stage, on, path, dropInText(on, config, daemon), [daemon]);
+  const dropIn = writeStep(stage, on, path, dropInText(on, snapshot, config, daemon), [daemon]);
   if (daemon === 'slurmd' && hasSlurmLease(config)) return [...prefixSteps, ...fenceSteps(stage, on, config), dropIn];
   if (daemon !== 'slurmctld' || hasSlurmLease(config)) return [...prefixSteps, dropIn];
   const retry = writeStep(stage, on, `${system}/${retryUnit}`, render('slurm/slurmctld-retry.service', {}), []);
-  return [...prefixSteps, retry, ...guardSteps(stage, on, snapshot, config), dropIn];
+  return [...prefixSteps, retry, ...manualFileSteps(stage, on, config), dropIn];
 }
 
 export function reopenLogsStep(stage: string, on: HostName): Step {
@@ -153,15 +153,13 @@ function prefixUnitSteps(stage: string, on: HostName, paths: SlurmPaths, daemon:
   ];
 }
 
-function dropInText(on: HostName, config: ClusterConfig, daemon: Daemon): Content {
+function dropInText(on: HostName, snapshot: Snapshot, config: ClusterConfig, daemon: Daemon): Content {
   if (daemon === 'slurmctld' && hasSlurmLease(config)) return render('slurm/supervisor-unit.conf', leaseUnitData);
   if (daemon === 'slurmctld') {
     return render('slurm/slurmctld-unit.conf', {
       mountPoint: mountPointOf(config, slurmPaths(config).state) ?? null,
       types: isOnGluster(config, slurmPaths(config).state) ? 'fuse.glusterfs' : 'noautofs',
-      watched: isGuarded(config),
-      gate: gateCommand(on, config),
-      onFailure: failureScript(on, config),
+      manual: manualUnitData(on, snapshot, config),
     });
   }
   return render('slurm/daemon-unit.conf', {

@@ -1,6 +1,13 @@
 // Phase 4: deploys Slurm with redundant controllers, accounting on Galera, and the compute nodes.
 
-import {accountingHosts, controllersWith, hasSlurmLease, isLoginNode, isSameHost} from '../../config/hosts.ts';
+import {
+  accountingHosts,
+  controllersWith,
+  hasManualSlurmFailover,
+  hasSlurmLease,
+  isLoginNode,
+  isSameHost,
+} from '../../config/hosts.ts';
 import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
 import {maxConcurrentHosts} from '../../core/concurrency.ts';
 import type {PackageSet} from '../../core/distribution.ts';
@@ -17,7 +24,7 @@ import {packageStep} from '../package-step.ts';
 import type {Phase, PhasePart} from '../phase.ts';
 import {inSequence, type PlanFragment} from '../plan-fragment.ts';
 import {distributionOn, plannedComputeNodes, plannedSlurmNodes} from '../platform.ts';
-import {cannotUseCgroups, cgroupConf, derivedOptions, processTracking, slurmConf} from './conf.ts';
+import {cgroupConf, derivedOptions, slurmConf} from './conf.ts';
 import {defaultMemoryPerCpu, runsWithoutDefaultMemory} from './default-memory.ts';
 import {accountingWatchSteps} from './deploy-accounting-watch.ts';
 import {accountStep, accountsBeforePackages, defaultSlurmAccount} from './deploy-accounts.ts';
@@ -40,16 +47,18 @@ import {
   unmaskSteps,
 } from './deploy-files.ts';
 import {gpuNotes, gpuSteps, lacksGpus} from './deploy-gpus.ts';
-import {isGuarded, removeGuardsStep} from './deploy-guards.ts';
 import {disableSlurmdStep, noJobsOnLoginNodesSteps} from './deploy-login.ts';
 import {mungeHosts, mungeSituation, mungeSteps} from './deploy-munge.ts';
 import {pamAdopt} from './deploy-pam-adopt.ts';
 import {slurmRefusals} from './deploy-refusals.ts';
 import {siteFileSteps} from './deploy-site.ts';
-import {firstController, primaryStaysMaskedNotes} from './first-controller.ts';
+import {firstController} from './first-controller.ts';
 import {leaseFileSteps, leaseServices} from './lease/deploy-lease.ts';
 import {resetFenceTerms, stateIntoStores, stateOutOfStores} from './lease/move-state.ts';
+import {retireControllerSteps, stopOtherKindStep} from './manual/deploy-manual.ts';
 import {slurmPaths} from './paths.ts';
+import {cannotUseCgroups, processTracking, trackingNotes} from './process-tracking.ts';
+import {removeUnusedFilesStep} from './remove-unused-files.ts';
 import {jobProtectionSteps, validationSteps} from './validate-settings.ts';
 
 const validationStage: Stage = {id: 'slurm-try', title: t('Slurm: validate the settings'), mode: 'parallel'};
@@ -93,7 +102,6 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   const nodes = plannedSlurmNodes(snapshot, config);
   const munge = mungeSituation(snapshot, config);
   const tracking = processTracking(snapshot, config);
-  const first = firstController(snapshot, config);
   const stateExport = stateOutOfStores(snapshot, config);
   const stateSetup = statePart(snapshot, config);
   const pam = pamAdopt(snapshot, config);
@@ -118,26 +126,20 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       ...resourceLimitSteps('slurm-limits', config),
       ...gpuSteps(snapshot, config, nodes),
       ...idleSupervisorRestarts(snapshot, config),
-      ...controllerSteps(config, first),
+      ...controllerSteps(config, firstController(snapshot, config)),
       ...nodeSteps(
         config,
         nodes,
         nodes.filter((node) => !lacksGpus(snapshot, node)),
       ),
-      ...restartSteps(config, nodes, first),
-      ...(hasSlurmLease(config) ? hostnames(controllersWith(config, 'slurm')) : []).map((on) =>
-        removeGuardsStep('slurm-standbys', on),
-      ),
+      ...restartSteps(config, nodes),
+      ...hostnames(controllersWith(config, 'slurm')).map((on) => removeUnusedFilesStep('slurm-standbys', on, config)),
       ...stateSetup.steps,
       ...stateExport.steps,
       ...pam.steps,
       ...checks.steps,
     ],
-    notes: [
-      ...notes(snapshot, config),
-      ...gpuNotes(snapshot, nodes, tracking),
-      ...primaryStaysMaskedNotes(snapshot, config),
-    ],
+    notes: [...notes(snapshot, config), ...gpuNotes(snapshot, nodes, tracking), ...trackingNotes(snapshot, config)],
     decidedBy: {munge: munge.kind, tracking, nodes: compressHostlist(hostnames(nodes))},
   };
 }
@@ -146,7 +148,11 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
 function statePart(snapshot: Snapshot, config: ClusterConfig): PlanFragment {
   if (hasSlurmLease(config))
     return inSequence(leaseServices(config), stateIntoStores(config), resetFenceTerms(snapshot, config));
-  return {stages: [{id: 'slurm-state', title: t('Slurm: shared state'), mode: 'parallel'}], steps: stateSteps(config)};
+  const stops = hostnames(controllersWith(config, 'slurm')).map((on) => stopOtherKindStep('slurm-state', on, config));
+  return {
+    stages: [{id: 'slurm-state', title: t('Slurm: shared state'), mode: 'parallel'}],
+    steps: [...stateSteps(config), ...stops, ...retireControllerSteps('slurm-state', config)],
+  };
 }
 
 function fileSteps(snapshot: Snapshot, config: ClusterConfig, nodes: readonly ComputeNodeConfig[]): readonly Step[] {
@@ -230,7 +236,7 @@ function notes(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
   const megabytes = defaultMemoryPerCpu(snapshot, config);
   if (megabytes !== undefined && runsWithoutDefaultMemory(snapshot, config))
     found.push({...base, code: 'SlurmDefaultMemoryAdded', params: {megabytes}});
-  if (isGuarded(config)) found.push({...base, code: 'SlurmTwoControllers'});
+  if (hasManualSlurmFailover(config)) found.push({...base, code: 'SlurmTwoControllers'});
   if (slurmdbdCount === 1) found.push({...base, code: 'SlurmOneAccountingHost'});
   if (config.slurm.process_tracking === 'cgroup' && cannotUseCgroups(snapshot, config))
     found.push({...base, code: 'SlurmJobsNotConfined'});

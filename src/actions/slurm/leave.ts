@@ -11,9 +11,9 @@ import {type DatabasePeer, databasePeer} from '../mariadb/leave.ts';
 import {check, checkOn} from '../step.ts';
 import {mountChecks} from '../storage/mount-checks.ts';
 import {stopAndMaskUnitStep, unmaskAndStartUnitStep} from '../unit-steps.ts';
-import {slurmControl} from './control.ts';
+import {type SlurmControl, slurmControl} from './control.ts';
+import {controllerChecks} from './deploy-daemons.ts';
 import {slurmEffects} from './effects.ts';
-import {supervisorIsReady} from './lease/command.ts';
 import {slurmPaths} from './paths.ts';
 
 function leaveSlurm(on: HostName, config: ClusterConfig): readonly Step[] {
@@ -27,23 +27,20 @@ function leaveSlurm(on: HostName, config: ClusterConfig): readonly Step[] {
   ];
 }
 
-export function returnSlurm(
-  on: HostName,
-  config: ClusterConfig,
-  peer: DatabasePeer,
-  isLeased = false,
-): readonly Step[] {
+function returnSlurm(on: HostName, config: ClusterConfig, peer: DatabasePeer, control: SlurmControl): readonly Step[] {
   const {bin} = slurmPaths(config);
   const hasSlurmdbd = accountingHosts(config).some(({hostname}) => hostname === on);
   // Without its database, slurmdbd keeps retrying and does not respond yet.
   const slurmdbdChecks = peer.kind === 'cannot-join' ? [] : [check('slurmdbd-runs', {bin})];
-  const controller = unmaskAndStartUnitStep('return-slurm', on, 'slurmctld.service', [
-    isLeased ? supervisorIsReady : check('slurmctld-answers', {bin, host: on}),
-    check('slurm-in-control', {bin}),
-  ]);
+  const controller = unmaskAndStartUnitStep(
+    'return-slurm',
+    on,
+    'slurmctld.service',
+    controllerChecks(config, on, control),
+  );
   return [
     ...(hasSlurmdbd ? [unmaskAndStartUnitStep('return-accounting', on, 'slurmdbd.service', slurmdbdChecks)] : []),
-    {...controller, before: isLeased ? [] : mountChecks(config, slurmPaths(config).state)},
+    {...controller, before: control.isLeased ? [] : mountChecks(config, slurmPaths(config).state)},
   ];
 }
 
@@ -57,6 +54,6 @@ export const slurmDrain: Drain = {
       {id: 'return-slurm', title: t('start Slurm on the controller'), mode: 'rolling', group: 'slurm'},
     ],
     steps: (on, config, snapshot) =>
-      returnSlurm(on, config, databasePeer(on, config, snapshot), slurmControl(snapshot, config).isLeased),
+      returnSlurm(on, config, databasePeer(on, config, snapshot), slurmControl(snapshot, config)),
   },
 };

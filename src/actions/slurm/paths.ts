@@ -39,3 +39,6 @@ export function slurmPaths(config: ClusterConfig): SlurmPaths {
 export function stateSaveLocation(config: ClusterConfig): string {
   return hasSlurmLease(config) ? leasePaths.liveState : slurmPaths(config).state;
 }
+
+/** Without the lease, it starts slurmctld again after its mount was late. */
+export const retryUnit = 'hpcha-slurmctld-retry.service';

@@ -9,6 +9,7 @@ import {type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import type {StopInput, StopPart} from '../stop-part.ts';
 import {stopUnitSteps} from '../unit-steps.ts';
 import {slurmControl} from './control.ts';
+import {retryUnit} from './paths.ts';
 
 const controllersStage: Stage = {id: 'stop-slurmctld', title: t('stop the Slurm controllers'), mode: 'rolling'};
 const nodesStage: Stage = {id: 'stop-slurmd', title: t('stop slurmd on controllers that run jobs'), mode: 'rolling'};
@@ -28,7 +29,7 @@ export function stopSlurm({snapshot, config}: ActionContext<StopInput>): StopPar
   return {
     stages: [controllersStage, nodesStage, accountingStage],
     steps: [
-      ...(isLeased ? [] : stopUnitSteps({stage: controllersStage, unit: 'hpcha-slurmctld-retry.service', hosts})),
+      ...(isLeased ? [] : stopUnitSteps({stage: controllersStage, unit: retryUnit, hosts})),
       ...stopUnitSteps({stage: controllersStage, unit: 'slurmctld.service', hosts}),
       // Running jobs continue. Only slurmd stops, so that the volume can be unmounted if no job uses it.
       ...stopUnitSteps({stage: nodesStage, unit: 'slurmd.service', hosts: computeControllers}),

@@ -1,5 +1,5 @@
-// The plan of `takeover-slurm`: a planned switchover of the active slurmctld to a standby
-// (docs/development/services.md#slurm-takeover).
+// The plan of `takeover-slurm`: a planned switchover of the active slurmctld to a standby. On two controllers without a
+// witness, it also replaces a controller that has failed (docs/development/services.md#slurm-takeover).
 
 import {controllersWith} from '../../config/hosts.ts';
 import type {Finding} from '../../core/finding.ts';
@@ -17,6 +17,7 @@ import {
   unresponsiveActive,
   unresponsiveControllers,
 } from './control.ts';
+import {confirmPoweredOff, unreadControllers} from './manual/takeover.ts';
 import {takeoverStages, takeoverSteps} from './takeover-steps.ts';
 
 /** Without `to`, the target is the next eligible standby in failover order. */
@@ -30,7 +31,10 @@ export function planTakeover(context: ActionContext<TakeoverInput>): PlanResult 
   const evidence = controllerTable(control, snapshot);
   const hungHosts = hungStandbys(control);
   const to = input.to ?? (hungHosts.length > 0 ? control.inControl : chooseTarget(control, snapshot));
+  const off = control.isManual ? unreadControllers(control).map(({host}) => host) : [];
+  const confirmation = control.isManual ? confirmPoweredOff(context, control) : {blockers: [], accepted: []};
   const blockers = [
+    ...confirmation.blockers,
     ...controlBlockers(control),
     ...(control.isLeased ? [] : splitBrainBlockers(context)),
     ...targetBlockers(to, control, snapshot, hungHosts),
@@ -45,12 +49,17 @@ export function planTakeover(context: ActionContext<TakeoverInput>): PlanResult 
     target: to,
     stages: takeoverStages.filter(({id}) => usedStages.has(id)),
     steps,
-    mayLose: t('No stored data. Slurm commands wait or fail for a few seconds; jobs keep running.'),
-    notes: takeoverNotes(to, control),
+    mayLose:
+      control.inControl === undefined
+        ? t('The jobs that the old slurmctld accepted in its last 5 s. Running jobs continue.')
+        : t('No stored data. Slurm commands wait or fail for a few seconds; jobs keep running.'),
+    notes: [...confirmation.accepted, ...takeoverNotes(to, control)],
+    ...(off.length > 0 && {without: off}),
     evidence,
     decidedBy: {
       ...{from: control.inControl ?? 'none', to, order: control.order.join(' '), ends: hungHosts.join(' ')},
       silent: unresponsiveActive(control) ?? '',
+      ...(off.length > 0 && {attested: off.join(' ')}),
     },
   };
   return {kind: 'plan', plan};
@@ -72,7 +81,7 @@ function takeoverNotes(to: HostName, control: SlurmControl): readonly Finding[] 
   const unresponsive = unresponsiveActive(control);
   const {inControl, order, writers} = control;
   const primaryIsActive = inControl !== undefined && inControl === order[0];
-  const masksPrimary = !control.isLeased && primaryIsActive && to !== inControl;
+  const masksPrimary = !control.isLeased && !control.isManual && primaryIsActive && to !== inControl;
   return [
     ...(unresponsive === undefined ? [] : [unresponsiveActiveNote(unresponsive, writers)]),
     ...(masksPrimary ? [primaryStaysMaskedNote(inControl, to)] : []),
@@ -84,7 +93,7 @@ function titleOf(to: HostName, control: SlurmControl, hungHosts: readonly HostNa
   const unresponsive = (hosts: Text): Text => t('{hosts} (unresponsive)', {hosts});
   const ended = unresponsive(allOf(hungHosts));
   if (to === inControl) return t('kill slurmctld on {ended} and keep {to} active', {ended, to});
-  const from = inControl ?? '?';
+  const from = inControl ?? control.order.find((host) => host !== to) ?? '?';
   const given = t('switch the active slurmctld from {from} to {to}', {
     from: unresponsiveActive(control) === undefined ? from : unresponsive(from),
     to,
@@ -130,13 +139,13 @@ function targetBlockers(
 }
 
 /**
- * If no controller is active, that is a failure to investigate, not a case for a switchover. A standby takes over
- * automatically.
+ * Where a standby takes over automatically, a cluster without an active controller has a failure to investigate, and is
+ * not a case for a switchover.
  */
-function controlBlockers({inControl, order}: SlurmControl): readonly Finding[] {
+function controlBlockers({inControl, order, isManual}: SlurmControl): readonly Finding[] {
   if (order.length < 2)
     return [{code: 'SlurmNoStandby', level: 'critical', where: 'cluster', service: 'slurm', params: {}}];
-  return inControl === undefined
+  return inControl === undefined && !isManual
     ? [{code: 'SlurmNobodySeenInControl', level: 'critical', where: 'cluster', service: 'slurm', params: {}}]
     : [];
 }

@@ -1,18 +1,17 @@
 // Steps that make a standby the active slurmctld, and then verify that it has the queue and accepts jobs.
 
 import {programText} from '../../assets.ts';
-import {hostNamed} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {withConstants} from '../../core/argv.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
-import {pingConfPath} from '../../core/slurm-conf.ts';
 import {t} from '../../text/phrases.ts';
-import {shellProgram} from '../command-operations.ts';
+import {exitsZero} from '../command-operations.ts';
 import {check, checkOn, step} from '../step.ts';
 import {type SlurmControl, unresponsiveActive, unresponsiveControllers} from './control.ts';
 import {supervisorIsActive} from './lease/command.ts';
 import {switchoverStep} from './lease/switchover.ts';
+import {manualTakeoverSteps, releaseStage, restartStage} from './manual/takeover.ts';
 import {slurmPaths} from './paths.ts';
 import {queueSteps} from './queue-steps.ts';
 
@@ -20,7 +19,9 @@ export const takeoverStages: readonly Stage[] = [
   {id: 'slurm-count', title: t('record the jobs in the queue'), mode: 'parallel'},
   {id: 'slurm-end', title: t('kill unresponsive slurmctld processes'), mode: 'parallel'},
   {id: 'slurm-yield', title: t('prevent the primary from becoming active again'), mode: 'parallel'},
+  releaseStage,
   {id: 'slurm-takeover', title: t('switch the active slurmctld'), mode: 'parallel'},
+  restartStage,
   {id: 'slurm-back', title: t('verify the other controllers'), mode: 'parallel'},
   {id: 'slurm-kept', title: t('verify the queue and job submission'), mode: 'rolling'},
 ];
@@ -31,12 +32,12 @@ export function takeoverSteps(to: HostName, control: SlurmControl, config: Clust
   const {state} = slurmPaths(config);
   const index = control.order.indexOf(to);
   const {record, findRecorded, submit} = queueSteps(config, to, jobsFile);
+  // After a failure, no slurmctld can list the jobs.
+  const hasQueue = control.inControl !== undefined;
   return [
-    step({...record, stage: 'slurm-count'}),
-    ...(control.isLeased
-      ? [switchoverStep('slurm-takeover', control.inControl, to, config)]
-      : nativeTakeoverSteps(to, control, config)),
-    step({...findRecorded, stage: 'slurm-kept', timeoutMs: 60_000}),
+    ...(hasQueue ? [step({...record, stage: 'slurm-count'})] : []),
+    ...moveSteps(to, control, config),
+    ...(hasQueue ? [step({...findRecorded, stage: 'slurm-kept', timeoutMs: 60_000})] : []),
     step({
       ...submit,
       stage: 'slurm-kept',
@@ -48,7 +49,12 @@ export function takeoverSteps(to: HostName, control: SlurmControl, config: Clust
   ];
 }
 
-/** The switchover with Slurm's own backup controllers, for a cluster without the lease. */
+function moveSteps(to: HostName, control: SlurmControl, config: ClusterConfig): readonly Step[] {
+  if (control.isLeased) return [switchoverStep('slurm-takeover', control.inControl, to, config)];
+  return control.isManual ? manualTakeoverSteps(to, control, config) : nativeTakeoverSteps(to, control, config);
+}
+
+/** The switchover with Slurm's own backup controllers, on a cluster that others built. */
 function nativeTakeoverSteps(to: HostName, control: SlurmControl, config: ClusterConfig): readonly Step[] {
   const {bin, state} = slurmPaths(config);
   const index = control.order.indexOf(to);
@@ -61,7 +67,7 @@ function nativeTakeoverSteps(to: HostName, control: SlurmControl, config: Cluste
   return [
     ...unresponsiveControllers(control)
       .filter((host) => host !== control.inControl && host !== to)
-      .map((host) => killUnresponsiveStep(host, config)),
+      .map(killUnresponsiveStep),
     ...maskedHosts.map((each) => maskPrimaryStep(each, to, config)),
     ...(to === control.inControl
       ? []
@@ -96,8 +102,11 @@ function nativeTakeoverSteps(to: HostName, control: SlurmControl, config: Cluste
 
 const unit = 'slurmctld.service';
 
-/** A hung slurmctld ignores a request to stop, so it is killed. A later step starts it again as a standby. */
-function killUnresponsiveStep(on: HostName, config: ClusterConfig): Step {
+/**
+ * A hung slurmctld ignores a request to stop, so it is killed, unless it listens on port 6817 (1AA1) again. A later step
+ * starts it again as a standby.
+ */
+function killUnresponsiveStep(on: HostName): Step {
   return step({
     stage: 'slurm-end',
     on,
@@ -105,14 +114,7 @@ function killUnresponsiveStep(on: HostName, config: ClusterConfig): Step {
     operation: {
       kind: 'exec',
       argv: ['systemctl', 'kill', '--signal=KILL', unit],
-      unless: {
-        argv: shellProgram(
-          'slurm/answers',
-          `${slurmPaths(config).bin}scontrol`,
-          pingConfPath(hostNamed(config, on)?.ip_address ?? ''),
-        ),
-        expect: {kind: 'exit', codes: [0]},
-      },
+      unless: exitsZero(['grep', '-qs', ':1AA1 0*:0000 0A ', '/proc/net/tcp', '/proc/net/tcp6']),
     },
     timeoutMs: 30_000,
   });

@@ -3,6 +3,7 @@
 import type {Text} from '../message.ts';
 import type {Instant} from '../reading.ts';
 import type {HostName} from '../service.ts';
+import type {ManualRole} from '../slurm-manual-failover.ts';
 import type {Usage} from '../slurm-usage.ts';
 import type {UnitFacts} from './host.ts';
 import type {SlurmLeaseFacts} from './slurm-lease.ts';
@@ -75,6 +76,8 @@ export type SlurmFacts = {
    * it.
    */
   readonly hasState?: true;
+  /** Present only if the unit is set up for two controllers without a witness. The role is null while it is stopped. */
+  readonly manual?: {readonly role: ManualRole | null};
   /** Present only if slurm.conf keeps the state under the lease. There is no heartbeat file in that case. */
   readonly lease?: SlurmLeaseFacts;
   /** The result of `scontrol ping` on this controller, or null if it failed. */

@@ -1,10 +1,9 @@
 // The Slurm and munge checks that plans may name.
 
-import {type Argv, script} from '../../core/argv.ts';
+import type {Argv} from '../../core/argv.ts';
 import type {Check, CheckResult} from '../../core/check.ts';
 import {generatedSecretPath} from '../../core/secret.ts';
 import {isRunning} from '../../core/service.ts';
-import {pingConfPath} from '../../core/slurm-conf.ts';
 import {expandHostlist} from '../../core/slurm-hostlist.ts';
 import {t} from '../../text/phrases.ts';
 import type {CheckContext, Output} from '../../transport/host.ts';
@@ -74,15 +73,7 @@ async function slurmdbdRuns(context: CheckContext, args: Args, signal: AbortSign
 /** Holds if this controller responds to a ping, whether it is active or standby. */
 async function slurmctldResponds(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const host = textArg(args, 'host');
-  // Ping only this controller if possible. An unresponsive one elsewhere would use up the timeout.
-  const pingOneController = '[ ! -f "$2" ] || export SLURM_CONF="$2"; exec "$1" ping';
-  const argv = script(
-    'hpcha-ping',
-    pingOneController,
-    `${textArg(args, 'bin')}scontrol`,
-    pingConfPath(context.reader(host).address),
-  );
-  const output = await inspect(context, argv, signal);
+  const output = await inspect(context, [`${textArg(args, 'bin')}scontrol`, 'ping'], signal);
   const ping = parsePing(output.stdout, context.host).find((each) => each.host === host);
   if (ping === undefined) return no(t('scontrol ping does not list {host}', {host}));
   return holds(ping.up, `slurmctld (${ping.role}) on ${host} is ${ping.up ? 'up' : 'down'}`);

@@ -4,8 +4,9 @@ import {slurmClusterName} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {slurmStateDirectory} from '../../config/storage.ts';
 import type {ReadCommand} from '../../core/read-command.ts';
-import {pingConfPath, slurmBinDirectory} from '../../core/slurm-conf.ts';
+import {slurmBinDirectory} from '../../core/slurm-conf.ts';
 import {leasePaths} from '../../core/slurm-lease.ts';
+import {manualFailover} from '../../core/slurm-manual-failover.ts';
 import {includedPath, slurmConfigDirectory} from '../../core/written-files.ts';
 import {grepTargets} from '../option-files.ts';
 import {defineCommand} from '../read-kit.ts';
@@ -87,18 +88,10 @@ export function slurmPingCommand(slurm: SlurmLocation): ReadCommand {
   return defineCommand('slurm-ping', argv, {answers: [0, 1, slurmPingTimeoutExitCode], timeoutMs: 4000});
 }
 
-/** Pings a single controller. It prints nothing if phase 4 has not written the configuration file for this. */
-export function slurmOwnPingCommand(slurm: SlurmLocation, address: string): ReadCommand {
-  const argv = [
-    'timeout',
-    '2.5',
-    'env',
-    `SLURM_CONF=${pingConfPath(address)}`,
-    slurmProgram(slurm, 'scontrol'),
-    'ping',
-  ] as const;
-  return defineCommand(`slurm-ping-${address}`, argv, {answers: [0, 1, slurmPingTimeoutExitCode], timeoutMs: 2700});
-}
+/** Exit code 1 means that the unit is not running. */
+export const slurmRoleCommand: ReadCommand = defineCommand('slurm-role', ['cat', manualFailover.roleFile], {
+  answers: [0, 1],
+});
 
 /** Reads the last log lines of slurmctld. It runs only if the unit has failed. */
 export const slurmctldLogCommand: ReadCommand = defineCommand(
@@ -270,7 +263,7 @@ export function slurmCommands(config: ClusterConfig): readonly ReadCommand[] {
     slurmSettingsCommand(slurm),
     mungeKeyDigestCommand,
     slurmPingCommand(slurm),
-    ...config.nodes.controllers.map(({ip_address}) => slurmOwnPingCommand(slurm, ip_address)),
+    slurmRoleCommand,
     slurmctldLogCommand,
     slurmKeyDigestCommand(slurm),
     slurmVersionCommand(slurm),

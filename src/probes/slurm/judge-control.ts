@@ -9,12 +9,14 @@ import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import type {JudgeInput} from '../judge-types.ts';
 import {judgeLeaseControl} from './judge-lease.ts';
+import {judgeNobodyActive} from './judge-manual-failover.ts';
 
 export function judgeControl(input: JudgeInput, view: SlurmView): readonly Finding[] {
   const absent = judgeAbsence(input, view);
   if (absent.length > 0) return absent;
   if (view.lease !== null) return [...judgeLeaseControl(input, view, view.lease), ...judgeDispute(input, view)];
   if (!hasStandbys(view)) return [];
+  if (view.isManual && view.inControl === null) return [judgeNobodyActive(input, view)];
   return [...judgeDualControl(input, view), ...judgeDispute(input, view), ...judgeHeartbeat(input, view)];
 }
 

@@ -1,7 +1,7 @@
 // Judges the Slurm daemons on each controller, and whether all use the same key and configuration.
 
 import type {SlurmHost, SlurmView} from '../../cluster/slurm.ts';
-import {canAuthenticate, hasStandbys, pingedUp} from '../../cluster/slurm.ts';
+import {canAuthenticate, hasStandbys, isWaitingForTakeover, pingedUp} from '../../cluster/slurm.ts';
 import type {SlurmFacts} from '../../core/facts/slurm.ts';
 import type {CodeWith, Finding} from '../../core/finding.ts';
 import {asFinding} from '../../core/finding.ts';
@@ -59,6 +59,7 @@ function fatalErrorFinding(where: HostName, {fatal = '', conf}: SlurmFacts): Fin
 
 /** Under the lease only the active controller runs slurmctld, and its supervisor reports that it is running. */
 function isUnresponsive(view: SlurmView, host: SlurmHost): boolean {
+  if (isWaitingForTakeover(host)) return false;
   if (view.lease === null) return pingedUp(view, host) !== true && !hasFreshHeartbeat(view, host);
   return view.inControl === host && pingedUp(view, host) === false;
 }

@@ -1,7 +1,7 @@
 // Judges Slurm from the readings of all controllers and the cluster summary: findings, cells and fault tolerance.
 
 import type {SlurmHost, SlurmView} from '../../cluster/slurm.ts';
-import {canAuthenticate, hasStandbys, isLeaseStandby, pingedUp, slurmView} from '../../cluster/slurm.ts';
+import {canAuthenticate, hasStandbys, isLeaseStandby, manualRoleOf, pingedUp, slurmView} from '../../cluster/slurm.ts';
 import {spareVoters} from '../../cluster/slurm-lease.ts';
 import type {SlurmFacts} from '../../core/facts/slurm.ts';
 import {isSharedFileSystem} from '../../core/file-systems.ts';
@@ -19,6 +19,7 @@ import {judgeAccounting, queueLimit} from './judge-accounting.ts';
 import {judgeControl} from './judge-control.ts';
 import {judgeDaemons} from './judge-daemons.ts';
 import {judgeLeaseHealth} from './judge-lease.ts';
+import {judgeManualFailover} from './judge-manual-failover.ts';
 import {judgeNodes} from './judge-nodes.ts';
 import {judgeObstacles} from './judge-obstacles.ts';
 import {judgeStateDir} from './judge-state-directory.ts';
@@ -38,7 +39,7 @@ export function judgeFailoverTime(view: SlurmView): readonly Finding[] {
   const confs = view.hosts.flatMap(({facts}) => (facts?.conf == null ? [] : [facts.conf]));
   const timeout = Math.max(0, ...confs.map(({controllerTimeoutSeconds}) => controllerTimeoutSeconds));
   const standbys = confs.some(({controllers}) => controllers.length > 1);
-  if (!standbys || timeout < slowFailoverSeconds) return [];
+  if (!standbys || view.isManual || timeout < slowFailoverSeconds) return [];
   const evidence = {command: 'slurm.conf', raw: `SlurmctldTimeout=${timeout}`};
   return [
     {
@@ -85,6 +86,7 @@ function allFindings(input: JudgeInput, view: SlurmView, control: readonly Findi
     ...judgeDaemons(view),
     ...(view.lease === null ? [] : judgeLeaseHealth(input, view, view.lease)),
     ...judgeFailoverTime(view),
+    ...judgeManualFailover(view),
     ...judgeAccounting(input, view),
     ...(cluster === undefined
       ? judgeUnreadCluster(input, view, control)
@@ -118,6 +120,7 @@ function cellLabel(view: SlurmView, host: SlurmHost): Message {
       role === undefined ? 'no-answer' : role === 'starting' ? role : `slurm.${role === 'active' ? 'stopping' : role}`,
     );
   }
+  if (view.isManual) return word(manualRoleOf(host) === 'standby' ? 'slurm.standby' : 'starting');
   if (pingedUp(view, host) !== true) return word('no-answer');
   return word(hasStandbys(view) && view.inControl === null ? 'slurm.up' : 'slurm.standby');
 }
@@ -131,7 +134,7 @@ function isReadyStandby(view: SlurmView, host: SlurmHost): boolean {
     host.host !== view.inControl?.host &&
     isRunning(facts.slurmctld) &&
     canAuthenticate(facts) &&
-    pingedUp(view, host) === true &&
+    (view.isManual ? manualRoleOf(host) === 'standby' : pingedUp(view, host) === true) &&
     isSharedFileSystem(facts.stateLocation?.fstype) &&
     facts.heartbeat !== null &&
     facts.heartbeatError === null
@@ -140,11 +143,11 @@ function isReadyStandby(view: SlurmView, host: SlurmHost): boolean {
 
 /**
  * Counts the standbys that could take over now (docs/development/services.md#fault-tolerance). Returns 0 unless exactly
- * one controller is active, and null if nothing was read.
+ * one controller is active and failover is automatic, and null if nothing was read.
  */
 function slurmTolerance(view: SlurmView, control: readonly Finding[]): number | null {
   if (view.hosts.every((host) => host.facts === null)) return null;
-  if (view.inControl === null || control.some((finding) => finding.level === 'critical')) return 0;
+  if (view.isManual || view.inControl === null || control.some((finding) => finding.level === 'critical')) return 0;
   const standbys = view.hosts.filter((host) => isReadyStandby(view, host)).length;
   if (view.lease === null) return standbys;
   return Math.max(0, Math.min(standbys, spareVoters(view.lease)));

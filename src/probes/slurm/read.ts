@@ -12,6 +12,7 @@ import type {ReadCommand} from '../../core/read-command.ts';
 import type {HostName} from '../../core/service.ts';
 import {isRunning} from '../../core/service.ts';
 import {leasePaths} from '../../core/slurm-lease.ts';
+import {manualFailover, manualRoles} from '../../core/slurm-manual-failover.ts';
 import {t} from '../../text/phrases.ts';
 import type {HostReader, ReadResult} from '../../transport/host.ts';
 import {canonicalName, withAliases} from '../host-names.ts';
@@ -33,9 +34,9 @@ import {
   slurmKeyDigestCommand,
   slurmLeaseCommand,
   slurmMountsCommand,
-  slurmOwnPingCommand,
   slurmPingCommand,
   slurmPingTimeoutExitCode,
+  slurmRoleCommand,
   slurmUnits,
   slurmUnitsCommand,
   slurmVersionCommand,
@@ -98,12 +99,14 @@ export const slurmProbe: PerHostProbeDefinition<'slurm'> = {
     const lease = isLeased
       ? parseLeaseStatus((await reader.read(slurmLeaseCommand, signal)).stdout, reader.host)
       : null;
+    const isManual = results.optional(commands.files, ({stdout}) => stdout.includes(manualFailover.program)) === true;
+    // Such a ping does not show which controller hangs.
     const hasPingTimedOut =
       !isLeased &&
       hasCapability({slurm: version ?? ''}, 'pingAnswersAtOnce') &&
       pinged.optional(slurmPingCommand(slurm), ({exitCode}) => exitCode === slurmPingTimeoutExitCode);
     const pings = hasPingTimedOut
-      ? await ownPing(reader, slurm, conf, signal)
+      ? null
       : pinged.optional(slurmPingCommand(slurm), (output) => parsePingOutput(output, conf, reader.host));
     return {
       ...units,
@@ -119,6 +122,7 @@ export const slurmProbe: PerHostProbeDefinition<'slurm'> = {
       ...(waits == null ? {} : {waitsForMounts: waits}),
       ...heartbeat,
       ...(lease === null ? {} : {lease}),
+      ...(isManual && {manual: await readManualRole(reader, signal)}),
       ping:
         pings?.flatMap((ping) => {
           if (!ping.host.includes(',')) return [{...ping, host: nameOf(ping.host)}];
@@ -215,22 +219,9 @@ async function readConf(
   return older === '' ? null : expandedSlurmConf(reader, olderSlurmConfPath, older, read, signal);
 }
 
-/**
- * If the ping of all controllers timed out, it does not show which one hangs. Each controller then pings only itself.
- */
-async function ownPing(
-  reader: HostReader,
-  slurm: ClusterConfig['slurm'],
-  conf: SlurmConfFacts | null,
-  signal: AbortSignal,
-): Promise<SlurmFacts['ping']> {
-  const word = / is (UP|DOWN)/.exec(
-    await optionalOutput(reader, slurmOwnPingCommand(slurm, reader.address), signal),
-  )?.[1];
-  const index = conf?.controllers.indexOf(reader.host) ?? 0;
-  return word === undefined
-    ? null
-    : [{role: index < 1 ? 'primary' : `backup${index}`, host: reader.host, up: word === 'UP'}];
+async function readManualRole(reader: HostReader, signal: AbortSignal): Promise<NonNullable<SlurmFacts['manual']>> {
+  const {stdout} = await reader.read(slurmRoleCommand, signal);
+  return {role: manualRoles.find((role) => role === stdout.trim()) ?? null};
 }
 
 async function lastFatal(reader: HostReader, unit: UnitFacts, signal: AbortSignal): Promise<Pick<SlurmFacts, 'fatal'>> {

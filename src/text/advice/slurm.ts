@@ -14,6 +14,14 @@ export const slurmAdvice = {
     en: 'Users get "Unable to contact slurm controller". If no failover follows, fix the other Slurm findings and read `journalctl -u slurmctld` on the controllers.',
     ko: '사용자에게는 "Unable to contact slurm controller" 오류가 발생합니다. 페일오버되지 않으면 다른 Slurm 진단 항목을 해결하고 컨트롤러의 `journalctl -u slurmctld`를 확인하십시오.',
   },
+  SlurmManualFailover: {
+    en: 'Add a witness (`nodes.witness`) or a third controller. Until then, replace a failed controller with `hpcha-tui takeover-slurm`.',
+    ko: 'witness(`nodes.witness`)나 세 번째 컨트롤러를 추가하십시오. 그 전에는 장애가 난 컨트롤러를 `hpcha-tui takeover-slurm`으로 대체하십시오.',
+  },
+  SlurmTakeoverNeeded: {
+    en: 'If that controller is rebooting, wait. If it is unreachable, power it off before the takeover. Running jobs continue.',
+    ko: '해당 컨트롤러가 재부팅 중이면 기다리십시오. 접속할 수 없으면 전환하기 전에 전원을 끄십시오. 실행 중인 작업은 계속됩니다.',
+  },
   SlurmTakeoverUnderWay: {
     en: 'Wait for the failover. Running jobs continue.',
     ko: '페일오버를 기다리십시오. 실행 중인 작업은 계속됩니다.',

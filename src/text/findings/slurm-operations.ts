@@ -19,6 +19,26 @@ export const slurmOperationMessages = defineMessages({
       '페일오버를 기다리십시오. 진행되지 않으면 hpcha-tui status와 slurmctld 로그를 확인하십시오.',
     ],
   }),
+  SlurmPeerUnseen: refusal({
+    en: [
+      '{host} could not be read ({why}), and may still run slurmctld.',
+      'Power it off. Unless its BMC confirms that, add --override SlurmPeerUnseen:{host}.',
+    ],
+    ko: [
+      '{host}을(를) 조회하지 못했으며({why}) slurmctld가 아직 실행 중일 수 있습니다.',
+      '전원을 끄십시오. BMC로 확인할 수 없으면 --override SlurmPeerUnseen:{host} 옵션을 추가하십시오.',
+    ],
+  }),
+  SlurmPeerAlive: refusal({
+    en: [
+      '{host} is still running, but its slurmctld cannot be read or stopped from here ({why}).',
+      'Restore the connection to it, or power it off.',
+    ],
+    ko: [
+      '{host}이(가) 아직 실행 중이지만 여기서는 그 slurmctld를 조회하거나 중지할 수 없습니다({why}).',
+      '연결을 복구하거나 전원을 끄십시오.',
+    ],
+  }),
   SlurmFirstStaysAway: notice({
     en: [
       '{host} is the first SlurmctldHost, and its slurmctld becomes active whenever it runs. It is therefore kept stopped until the next boot.',
@@ -158,11 +178,11 @@ export const slurmOperationMessages = defineMessages({
   SlurmNoRebootProgram: refusal({
     en: [
       'Slurm has no RebootProgram.',
-      'Set slurm.options.RebootProgram: /usr/sbin/reboot and run hpcha-tui start --phase 4.',
+      'Run hpcha-tui start --phase 4, which sets it unless slurm.options has an empty RebootProgram.',
     ],
     ko: [
       'Slurm에 RebootProgram이 설정되어 있지 않습니다.',
-      'slurm.options.RebootProgram: /usr/sbin/reboot로 설정하고 hpcha-tui start --phase 4를 실행하십시오.',
+      'hpcha-tui start --phase 4를 실행하십시오. slurm.options의 RebootProgram이 빈 값이 아니면 자동으로 설정됩니다.',
     ],
   }),
   SlurmRebootOfController: refusal({

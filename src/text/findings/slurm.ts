@@ -12,13 +12,21 @@ export const slurmMessages = defineMessages({
     en: 'No slurmctld is active, so Slurm accepts no commands',
     ko: '활성 slurmctld가 없어 Slurm이 명령을 받지 않습니다',
   },
+  SlurmManualFailover: {
+    en: 'Two controllers cannot form a majority, so only takeover-slurm moves slurmctld. A witness makes the failover automatic',
+    ko: '컨트롤러 두 대로는 과반수를 구성할 수 없어 slurmctld는 takeover-slurm으로만 옮겨집니다. witness를 추가하면 자동으로 페일오버됩니다',
+  },
+  SlurmTakeoverNeeded: {
+    en: 'slurmctld is not active on {controller}, and {standby} does not take over automatically. Unless {controller} is about to return, run takeover-slurm',
+    ko: '{controller}에서 slurmctld가 활성 상태가 아니며 {standby}은(는) 자동으로 페일오버를 받지 않습니다. {controller}이(가) 곧 복귀하지 않는다면 takeover-slurm을 실행하십시오',
+  },
   SlurmTakeoverUnderWay: {
     en: 'The active Slurm controller {controller} is down; a standby takes over in about {left} s',
     ko: '활성 Slurm 컨트롤러 {controller}이(가) 다운되어 약 {left}초 안에 대기 컨트롤러로 페일오버됩니다',
   },
   SlurmHeartbeatLate: {
-    en: 'The Slurm heartbeat of {controller} is {age} s old; failover starts at {timeout} s',
-    ko: '{controller}의 Slurm 하트비트가 {age}초 지났습니다. {timeout}초가 되면 페일오버됩니다',
+    en: 'The Slurm heartbeat of {controller} is {age} s old; at {timeout} s it counts as failed',
+    ko: '{controller}의 Slurm 하트비트가 {age}초 지났습니다. {timeout}초가 되면 장애로 간주됩니다',
   },
   SlurmHeartbeatForeign: {
     en: 'The Slurm heartbeat was written by a controller that is not in the configuration (index {index})',

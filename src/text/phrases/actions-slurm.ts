@@ -113,6 +113,12 @@ export const actionsSlurmPhrases = definePhrases(() => ({
   'make this host a member of etcd': '이 호스트를 etcd 멤버로 등록',
   'Slurm: file systems for the state and for etcd': 'Slurm: 상태와 etcd의 전용 파일 시스템',
   'give {path} a file system of its own': '{path}에 전용 파일 시스템 생성',
+  'stop a slurmctld that was started for another kind of failover': '다른 페일오버 방식으로 시작된 slurmctld 중지',
+  'stop the active slurmctld': '활성 slurmctld 중지',
+  'start slurmctld.service again on the old controller': '이전 컨트롤러에서 slurmctld.service 다시 시작',
+  'its role is {role}': '역할이 {role}입니다',
+  'The jobs that the old slurmctld accepted in its last 5 s. Running jobs continue.':
+    '이전 slurmctld가 마지막 5초 동안 접수한 작업. 실행 중인 작업은 계속됩니다.',
   'Slurm: etcd and the state stores': 'Slurm: etcd와 상태 저장소',
   'Slurm: restart etcd and the state stores if their files changed': 'Slurm: 파일이 변경된 etcd와 상태 저장소 재시작',
   'Slurm: stop controllers that run without the lease': 'Slurm: 리스 없이 실행 중인 컨트롤러 중지',

@@ -11,6 +11,14 @@ export const slurmRules = {
     en: 'Critical if no supervisor has an active slurmctld or, without the lease, the newest heartbeat is older than SlurmctldTimeout.',
     ko: '심각: 활성 slurmctld를 가진 슈퍼바이저가 없거나, 리스를 쓰지 않을 때 최신 하트비트가 SlurmctldTimeout보다 오래된 경우.',
   },
+  SlurmManualFailover: {
+    en: 'Info on a cluster of two controllers without a witness.',
+    ko: '정보: witness 없이 컨트롤러가 두 대인 클러스터.',
+  },
+  SlurmTakeoverNeeded: {
+    en: 'Critical if, on such a cluster, one controller stands by and the other has started no slurmctld or writes no heartbeat.',
+    ko: '심각: 그런 클러스터에서 한 컨트롤러는 대기 중이고, 다른 컨트롤러는 slurmctld를 시작하지 않았거나 하트비트를 쓰지 않는 경우.',
+  },
   SlurmTakeoverUnderWay: {
     en: 'Critical if the lease or the heartbeat is still valid and its host is down, until a standby has taken over.',
     ko: '심각: 리스나 하트비트는 아직 유효하지만 해당 호스트가 다운된 경우. 페일오버가 끝날 때까지 유지됩니다.',

@@ -10,11 +10,12 @@ import type {Snapshot} from '../../../core/snapshot.ts';
 import {t} from '../../../text/phrases.ts';
 import {exitsZero, idempotentProgram} from '../../command-operations.ts';
 import {hostnames} from '../../hostnames.ts';
-import {inSequence, type PlanFragment, stageFragment} from '../../plan-fragment.ts';
+import {type HostStep, inSequence, type PlanFragment, stageFragment, unassignedStage} from '../../plan-fragment.ts';
 import {plannedSlurmNodes} from '../../platform.ts';
 import {runOnce} from '../../progress-markers.ts';
 import {mountChecks} from '../../storage/mount-checks.ts';
 import {stopUnitSteps} from '../../unit-steps.ts';
+import {stopOtherKindStep} from '../manual/deploy-manual.ts';
 import {slurmPaths} from '../paths.ts';
 import {commandSucceeds, leaseCommand, stateCopyTimeoutMs} from './command.ts';
 
@@ -33,16 +34,23 @@ export function stateIntoStores(config: ClusterConfig): PlanFragment {
     stageFragment(
       'slurm-state-stop',
       t('Slurm: stop controllers that run without the lease'),
-      hosts.toReversed().map((on) => ({
-        on,
-        title: t('stop a slurmctld that runs without the lease'),
-        operation: {
-          kind: 'exec',
-          // has-state exits with 70 if etcd does not respond. That does not prove that this slurmctld is a native one.
-          argv: script('hpcha-native-slurmctld', '"$@"; [ $? -eq 1 ] && systemctl stop slurmctld.service', ...hasState),
-          unless: exitsZero(isDone),
+      hosts.toReversed().flatMap((on): readonly HostStep[] => [
+        stopOtherKindStep(unassignedStage, on, config),
+        {
+          on,
+          title: t('stop a slurmctld that runs without the lease'),
+          operation: {
+            kind: 'exec',
+            // has-state exits with 70 if etcd does not respond. That does not prove that this slurmctld is a native one.
+            argv: script(
+              'hpcha-native-slurmctld',
+              '"$@"; [ $? -eq 1 ] && systemctl stop slurmctld.service',
+              ...hasState,
+            ),
+            unless: exitsZero(isDone),
+          },
         },
-      })),
+      ]),
       {mode: 'rolling'},
     ),
     stageFragment(

@@ -1,0 +1,63 @@
+// On two controllers without a witness, only `takeover-slurm` moves slurmctld, and no move loses the queue.
+
+import {afterAll, beforeAll, expect, it, vi} from 'vitest';
+import {manualFailover} from '../../src/core/slurm-manual-failover.ts';
+import {statusOf} from '../lab/support/cli.ts';
+import {type OwnLab, ownLab} from '../lab/support/own-lab.ts';
+
+const hosts = ['server1', 'server2'];
+const soon = {timeout: 120_000, interval: 2000};
+
+let site: OwnLab;
+let before: string;
+
+const output = async (host: string, command: string) => (await site.lab.ssh(host, command)).stdout.trim();
+const queue = () => output('node001', "squeue -h -S i -n running,held -o '%i %j %T'");
+const roles = () => Promise.all(hosts.map((host) => output(host, `cat ${manualFailover.roleFile}`)));
+const slurmCodes = async () =>
+  (await statusOf(site.config)).status.findings.map(({code}) => code).filter((code) => code.startsWith('Slurm'));
+
+beforeAll(async () => {
+  site = await ownLab('two', '--controllers', '2', '--compute', '1', '--traits', 'quick');
+  await site.run('start --end-phase 4 --skip-phase 3');
+  const submit = 'sbatch -Q -o /dev/null -D /tmp --mem 10';
+  await site.on('node001', `${submit} -J running --wrap 'sleep 3000'; ${submit} -H -J held --wrap true`);
+  await vi.waitFor(async () => expect(await queue()).toContain('running RUNNING'), soon);
+  before = await queue();
+});
+
+afterAll(() => site.end());
+
+it('runs one slurmctld, and status says that the failover is manual', async () => {
+  expect([await roles(), await queue()]).toEqual([['active', 'standby'], before]);
+  expect(await output('server2', 'pgrep -x slurmctld')).toBe('');
+  expect(await site.run('start --phase 4')).toMatch(/\b0 changed/);
+  expect(await slurmCodes()).toEqual(['SlurmManualFailover']);
+});
+
+it('keeps the queue in a planned switchover', async () => {
+  await site.run('takeover-slurm --to server2', 'server2');
+  expect([await roles(), await queue()]).toEqual([['standby', 'active'], before]);
+});
+
+it('takes over from a failed controller only when that is confirmed to be off', async () => {
+  await site.lab.poweroff('server2');
+  await expect.poll(slurmCodes, soon).toContain('SlurmTakeoverNeeded');
+  expect((await site.attempt('takeover-slurm', 'server1')).stderr).toContain('--override SlurmPeerUnseen:server2');
+  expect(await output('server1', 'pgrep -x slurmctld')).toBe('');
+  await site.run('takeover-slurm --override SlurmPeerUnseen:server2', 'server1');
+  expect(await queue()).toBe(before);
+});
+
+it('keeps the old controller a standby when it returns', async () => {
+  await site.lab.poweron('server2');
+  await expect.poll(roles, soon).toEqual(['active', 'standby']);
+  expect(await output('server2', 'pgrep -x slurmctld')).toBe('');
+});
+
+it('brings Slurm back without a command after both controllers lost power', async () => {
+  await Promise.all(hosts.map((host) => site.lab.poweroff(host)));
+  await Promise.all(hosts.map((host) => site.lab.poweron(host)));
+  await expect.poll(queue, soon).toBe(before);
+  await expect.poll(roles, soon).toEqual(['active', 'standby']);
+});
