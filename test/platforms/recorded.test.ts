@@ -27,7 +27,8 @@ describe.each([
   it('is read in every part and judged well', async () => {
     const snapshot = await collect(statusProbes, {config, ...replay(kept.transcript)}, AbortSignal.timeout(20_000));
     const {findings} = judge({snapshot, config, history: []});
-    expect(findings.filter(({level}) => level !== 'info')).toEqual([]);
+    // These clusters were recorded before Galera used TLS.
+    expect(findings.filter(({level, code}) => level !== 'info' && code !== 'GaleraWithoutTls')).toEqual([]);
     for (const service of ['glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived', 'web'] as const)
       expect(snapshot.hosts[service]['server2']?.kind, service).toBe('seen');
   });
