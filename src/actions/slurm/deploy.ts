@@ -59,6 +59,7 @@ import {retireControllerSteps, stopOtherKindStep} from './manual/deploy-manual.t
 import {slurmPaths} from './paths.ts';
 import {cannotUseCgroups, processTracking, trackingNotes} from './process-tracking.ts';
 import {removeUnusedFilesStep} from './remove-unused-files.ts';
+import {revokeAssociationSteps, revokedAssociationNotes} from './revoked-associations.ts';
 import {jobProtectionSteps, validationSteps} from './validate-settings.ts';
 
 const validationStage: Stage = {id: 'slurm-try', title: t('Slurm: validate the settings'), mode: 'parallel'};
@@ -124,6 +125,7 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       ...accountingSteps(snapshot, config),
       ...associationSteps('slurm-cluster', config),
       ...resourceLimitSteps('slurm-limits', config),
+      ...revokeAssociationSteps('slurm-limits', snapshot, config),
       ...gpuSteps(snapshot, config, nodes),
       ...idleSupervisorRestarts(snapshot, config),
       ...controllerSteps(config, firstController(snapshot, config)),
@@ -139,7 +141,12 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       ...pam.steps,
       ...checks.steps,
     ],
-    notes: [...notes(snapshot, config), ...gpuNotes(snapshot, nodes, tracking), ...trackingNotes(snapshot, config)],
+    notes: [
+      ...notes(snapshot, config),
+      ...gpuNotes(snapshot, nodes, tracking),
+      ...trackingNotes(snapshot, config),
+      ...revokedAssociationNotes(snapshot, config),
+    ],
     decidedBy: {munge: munge.kind, tracking, nodes: compressHostlist(hostnames(nodes))},
   };
 }
