@@ -22,7 +22,8 @@ import {webServices} from '../../core/web/services.ts';
 import {galeraTlsDirectory, serverSettingsFile} from '../../core/written-files.ts';
 import {slurmMeaning} from '../hand-edits.ts';
 import {type PortSource, permittedSource} from '../host/service-ports.ts';
-import {derivedOptions, processTracking, slurmConf} from '../slurm/conf.ts';
+import {derivedOptions, slurmConf} from '../slurm/conf.ts';
+import {processTracking} from '../slurm/process-tracking.ts';
 import {type Adoption, hostHasFile, hostsWith, oldWebUnitsOn} from './adoption.ts';
 
 /**

@@ -26,8 +26,6 @@ import {slurmPaths, stateSaveLocation} from './paths.ts';
 import {jobHosts, type Tracking} from './process-tracking.ts';
 import {siteSlurmValue} from './site-text.ts';
 
-export {cannotUseCgroups, processTracking, type Tracking} from './process-tracking.ts';
-
 const plugins = {
   cgroup: {proctrack: 'proctrack/cgroup', task: 'task/affinity,task/cgroup', gather: 'jobacct_gather/cgroup'},
   linuxproc: {proctrack: 'proctrack/linuxproc', task: 'task/none', gather: 'jobacct_gather/linux'},

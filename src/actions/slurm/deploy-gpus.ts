@@ -12,8 +12,8 @@ import {writeStep} from '../file-steps.ts';
 import {surveyOf} from '../platform.ts';
 import {step} from '../step.ts';
 import {timeouts} from '../timeouts.ts';
-import type {Tracking} from './conf.ts';
 import {slurmPaths} from './paths.ts';
+import type {Tracking} from './process-tracking.ts';
 
 function hasSiteGresConf(snapshot: Snapshot, {hostname}: ComputeNodeConfig): boolean {
   return surveyOf(snapshot, hostname)?.edited?.some(({path}) => path.endsWith('/gres.conf')) === true;
