@@ -43,7 +43,7 @@ const portUses: Readonly<Record<string, PortUse>> = {
   [recoveryPeerPort]: ['Automatic Galera recovery', voters],
   '6379-6380': ['Redis (6380 only in cluster mode)', on('redis')],
   '6817-6819': ['slurmctld (6817), slurmd (6818) and slurmdbd (6819)', `${on('slurm')}; slurmd on compute nodes`],
-  7979: ['Health checks between keepalived peers', on('keepalived')],
+  7979: ['Health and membership checks between the controllers', voters],
   8443: ['Portal apps, only with `web.apps` (set by `web.apps.port`)', on('web')],
   '8444-8493': [
     'Sessions of portal apps, only with `web.apps` and without `web.apps.domain` (set by `web.apps.session_ports`)',

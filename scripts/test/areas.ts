@@ -8,7 +8,8 @@ const patterns = {
   slurm: /^(src\/(actions|probes)|templates|programs)\/slurm\/|^src\/(workload\/|(cluster|config)\/slurm)/,
   galera:
     /^(src\/(actions|probes)|templates|programs)\/mariadb\/|^src\/(cluster|core|monitor|web\/helpers)\/.*(galera|mariadb)/,
-  volume: /^(src\/(actions|probes)|templates|programs)\/glusterfs\/|^src\/(cluster|core|config)\/.*gluster/,
+  volume:
+    /^(src\/(actions|probes)|templates|programs)\/glusterfs\/|^src\/(cluster|core|config|web\/helpers)\/.*(gluster|brick)/,
   redis: /^(src\/(actions|probes)|templates|programs)\/redis\/|^src\/(cluster|core)\/.*redis/,
   vip: /^(src\/(actions|probes)|templates|programs)\/keepalived\/|^src\/cluster\/keepalived/,
   siteStorage: /^(src\/actions|templates|programs)\/storage\//,
