@@ -23,6 +23,7 @@ const validations = [
   {program: 'slurm/try-start', needs: 'slurmctld'},
   {program: 'slurm/try-gres', needs: 'slurmd'},
   {program: 'mariadb/try-options', needs: 'mariadb-server'},
+  {program: 'mariadb/later-options', needs: 'mariadb-server'},
 ];
 
 /** Returns the plan with the preflight stage in front. `phase` is the first phase of the run. */

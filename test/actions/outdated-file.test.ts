@@ -272,6 +272,7 @@ describe('the checks that can stop a run', () => {
     expect(new Set(titlesOfFirstStage('phases', {from: 0, to: 7}, config, found))).toEqual(
       new Set([
         'validate database.options with MariaDB',
+        'check that no other option file turns TLS off',
         'validate the new slurm.conf with Slurm',
         'start a scratch slurmctld with the new settings',
         'check that the new slurm.conf kills no job',

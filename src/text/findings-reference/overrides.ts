@@ -74,6 +74,13 @@ export const overrides: Readonly<Record<string, Override>> = {
       ko: '재시작 중 장애가 나면 데이터베이스가 중지됩니다.',
     },
   },
+  SlurmPeerUnseen: {
+    scope: 'host',
+    risk: {
+      en: "If that host is still running, two slurmctld processes overwrite each other's jobs.",
+      ko: '해당 호스트가 아직 실행 중이면 두 slurmctld가 서로의 작업을 덮어씁니다.',
+    },
+  },
   VipMovedJustNow: {
     scope: 'host',
     risk: {
