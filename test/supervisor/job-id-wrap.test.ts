@@ -36,7 +36,8 @@ test('the job with the highest ID counts as saved when job_state continues with 
   await term.save(true);
   expect(term.saver.unsavedSince).toBeNull();
   await term.lease.release();
-  expect((await beginTerm(b)).prepared.nextJobId).toBe(1);
+  // The first ID is skipped, because a slurmctld that has not loaded job_state reports it too.
+  expect((await beginTerm(b)).prepared.nextJobId).toBe(2);
 });
 
 test('the first job after the wrap has its whole script, although it was read while slurmctld wrote it', async () => {

@@ -66,7 +66,9 @@ async function prepareFrom(
 
   const jobState = await system.files.readFile(`${directory}/job_state`);
   const saved = readJobStateHeader(jobState).nextJobId;
-  const nextJobId = source.isFinal ? saved : skipJobIds(source.nextJobId, jobIds);
+  const unused = source.isFinal ? saved : skipJobIds(source.nextJobId, jobIds);
+  // A slurmctld without a state reports the first ID too, so that one would not prove that job_state was loaded.
+  const nextJobId = Math.max(unused, jobIds.first + 1);
   const batchJobs = new Set(jobPacks.flatMap(({jobs}) => jobs.flatMap((job) => jobIdOf(job) ?? [])));
   const cleared = withoutWaitingMarks(jobState, batchJobs);
   if (cleared.jobs.length > 0) system.log(`jobs whose accounting index is requested again: ${cleared.jobs.join(', ')}`);
