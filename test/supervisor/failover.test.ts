@@ -93,6 +93,20 @@ test('a holder that wakes after it was replaced changes nothing, and reports the
   expect(await a.replicas.local.tails()).toEqual([]);
 });
 
+test('the tail of a replaced holder is kept until its supervisor stands by again', async () => {
+  const {a, b, expireLeases, head} = await serving();
+  expireLeases();
+  await beginTerm(b);
+  const tails = join(a.replicas.local.directory, 'tails');
+  for (const name of readdirSync(tails)) utimesSync(join(tails, name), 0, 0);
+  const settleAs = async (role) => {
+    const readFile = async (path) => (path.endsWith('supervisor.json') ? JSON.stringify({role}) : '');
+    await settleTails({...a, system: {...linux, files: {...linux.files, readFile}}}, await head());
+    return readdirSync(tails).length;
+  };
+  expect([await settleAs('stopping'), await settleAs('standby')]).toEqual([1, 0]);
+});
+
 test('a holder whose lease was dropped goes on saving if no other term has begun', async () => {
   const {a, b, term, expireLeases, head} = await serving();
   expireLeases();

@@ -1,13 +1,15 @@
 // Keeps this host's replica complete and small, and reports jobs that only this host knew of when it was replaced.
 
-import type {GenerationSummary} from '../../core/facts/slurm-lease.ts';
+import type {GenerationSummary, SupervisorStatus} from '../../core/facts/slurm-lease.ts';
+import {leasePaths} from '../../core/slurm-lease.ts';
 import type {ClusterAccess} from '../cluster-access.ts';
+import {unlessMissing} from '../files.ts';
 import {writeLostJobs} from '../lease/records.ts';
 import {type Generation, generationName, packsOf, summaryOf} from '../state/generation.ts';
 import {isIssuedSince, jobIdRangeOf} from '../state/job-ids.ts';
 import {type JobFiles, keepLostJobs, readJobs} from '../state/lost-jobs.ts';
 
-/** A replaced supervisor writes its tail once more when its slurmctld has stopped. */
+/** The status that shows whether a term is still ending can be a moment late. */
 const tailSettleMs = 5000;
 
 /** After this, a tail whose term the head no longer lists cannot be compared with anything. */
@@ -44,6 +46,7 @@ export async function summarizeGenerations({replicas: {local}}: ClusterAccess): 
 
 export async function settleTails(access: ClusterAccess, head: Generation): Promise<void> {
   const {system, settings, etcd, replicas} = access;
+  if (await isEndingTerm(access, head)) return;
   for (const {generation: tail, ageMs} of await replicas.local.tails()) {
     const ended = head.endedTerms.find(({termId}) => termId === tail.termId);
     const isDue = ended === undefined ? tail.termId !== head.termId && ageMs > tailLifetimeMs : ageMs > tailSettleMs;
@@ -61,6 +64,14 @@ export async function settleTails(access: ClusterAccess, head: Generation): Prom
     }
     await replicas.local.removeTail(tail);
   }
+}
+
+/** A replaced supervisor writes its tail once more. Without the earlier tail, the packs of that one could be deleted. */
+async function isEndingTerm({system, settings}: ClusterAccess, head: Generation): Promise<boolean> {
+  if (head.host === settings.host) return false;
+  const text = await unlessMissing(system.files.readFile(leasePaths.supervisorStatus, 'utf8'));
+  const status: SupervisorStatus | null = text === null ? null : JSON.parse(text);
+  return status !== null && status.role !== 'standby';
 }
 
 /**
