@@ -39,7 +39,7 @@ export class JobLedger {
     this.#acknowledged.add(id);
     this.#unsaved.push({daemon, id, isQueued: true, at: scheduler.now});
     const oldest = this.#unreplicated.find((each) => each.daemon === daemon);
-    const lateMs = oldest === undefined ? 0 : daemon.host.now() - oldest.at;
+    const lateMs = oldest === undefined ? 0 : daemon.host.now() - Math.max(oldest.at, daemon.continuedAt);
     if (lateMs > maxReplicationMs + leaseSeconds * 1000 && daemon.host.gate.term !== null)
       observer.fail('slurmctld is paused while saves are late', `it accepted job ${id} ${lateMs} ms after a save`);
   }

@@ -25,6 +25,8 @@ export class Slurmctld {
   nextJobId = 1;
   cancellations = 0;
   isListening = false;
+  /** When the supervisor last ended a pause, on the host's clock. */
+  continuedAt = 0;
   readonly #files;
   #exited: (exit: DaemonExit) => void;
   #lastSave: Save | null = null;
@@ -60,6 +62,7 @@ export class Slurmctld {
     if (name === (this.#isStopped ? 'SIGCONT' : 'SIGSTOP')) {
       this.#isStopped = !this.#isStopped;
       this.process.stops += this.#isStopped ? 1 : -1;
+      this.continuedAt = this.host.now();
       this.process.wake();
     }
   }
