@@ -284,8 +284,13 @@ write_report() {
 report_counts() {
   local versions=("$kept"/*.time)
   [ -e "${versions[0]}" ] || versions=()
-  write_report result=checked "unreadable=${#unreadable[@]}" "stalled=$1" "kept=${#versions[@]}"
+  write_report result=checked "unreadable=${#unreadable[@]}" "stalled=$1" "kept=${#versions[@]}" \
+    "repaired=$(count_paths "$state/content-repaired")" "differing=$(count_paths "$state/content-differing")" \
+    "uncompared=$([ -e "$state/comparison-failed" ] && echo 1 || echo 0)"
 }
+
+# The weekly comparison writes these lists (src/core/brick-comparison.ts).
+count_paths() { if [ -e "$1" ]; then tr -cd '\0' <"$1" | wc -c; else echo 0; fi; }
 
 # Lists what is left, each with the command that helps.
 explain_rest() {
@@ -320,6 +325,7 @@ check() {
   # During an upgrade, the loop of an earlier version calls this script without the argument.
   local stall_limit=${1:-300}
   request_scan
+  if [ -e "$run/gluster-brick-held" ]; then write_report result=holding && return; fi
   # A mount that is missing or has no quorum has findings of its own.
   if ! is_mounted || ! timeout -k 1 20 ls "$mount/.hpcha" >/dev/null 2>&1; then write_report result=skipped && return; fi
   answer_scan_requests

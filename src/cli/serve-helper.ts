@@ -17,6 +17,9 @@ export const helperProcesses: Readonly<Record<string, () => Promise<number>>> = 
   look: async () => (await import('../web/helpers/look/run-look-helper.ts')).runLookHelper(),
   'recover-galera': async () => (await import('../web/helpers/galera/run-recovery.ts')).runGaleraRecovery(),
   'compare-galera': async () => (await import('../web/helpers/galera/compare/run-comparison.ts')).runGaleraComparison(),
+  'hold-brick': async () => (await import('../web/helpers/gluster/run-brick-helpers.ts')).runHoldBrick(),
+  'settle-bricks': async () => (await import('../web/helpers/gluster/run-brick-helpers.ts')).runSettleBricks(),
+  'compare-bricks': async () => (await import('../web/helpers/gluster/run-brick-helpers.ts')).runCompareBricks(),
   'galera-peer': async () => (await import('../web/helpers/galera/run-recovery-peer.ts')).runRecoveryPeer(),
 };
 

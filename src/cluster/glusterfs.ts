@@ -18,7 +18,10 @@ export function replicaSets(
  * How many more bricks of a set can fail before writes stop; negative if quorum is lost. With quorum `auto`, a majority
  * must be online, or exactly half including the first brick. Without quorum, one brick is enough.
  */
-export function replicaSetTolerance(set: readonly GlusterBrickFacts[], quorum: string | undefined): number {
+export function replicaSetTolerance(
+  set: readonly Pick<GlusterBrickFacts, 'online'>[],
+  quorum: string | undefined,
+): number {
   const online = set.filter((brick) => brick.online).length;
   if (quorum === 'none' || set.length === 1) return online - 1;
   const half = set.length / 2;

@@ -138,7 +138,7 @@ describe('power failures', () => {
     await powerOn(['server3']);
     await gluster.untilRecovered(directory);
     expect(await gluster.on(node, `cat ${mount}/${directory}/'a file'`)).toBe('new');
-    expect(await gluster.on(node, `cat ${mount}/.hpcha/kept/server3-*/${directory}/'a file'`)).toBe('old');
+    await gluster.until('server3', `grep -qx new ${brick}/${directory}/'a file'`);
   });
 });
 

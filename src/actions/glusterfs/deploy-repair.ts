@@ -3,6 +3,7 @@
 import {programText} from '../../assets.ts';
 import {glusterNameOf} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
+import {repairStateDirectory} from '../../core/brick-comparison.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
@@ -10,8 +11,16 @@ import {idempotentProgram} from '../command-operations.ts';
 import {writeStep} from '../file-steps.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';
+import {gateCommand, hasReplicatedBrick} from './deploy-comparison.ts';
 import {writeCheckUnit} from './deploy-write-check.ts';
-import {repairArguments, repairProgramText, repairStateDirectory} from './repair-program.ts';
+import {
+  guardScript,
+  repairArguments,
+  repairProgramText,
+  restoreStoreCommand,
+  saveStoreCommand,
+  scriptFile,
+} from './repair-program.ts';
 import {brickOwners} from './volume-shape.ts';
 
 const mark = 'hpcha-gluster-repair';
@@ -20,14 +29,11 @@ const repairScript = '/usr/local/lib/hpcha/gluster-repair';
 const handlesScript = '/usr/local/lib/hpcha/gluster-restore-handles';
 const wakeScript = '/usr/local/lib/hpcha/gluster-wake-removals';
 const loopScript = '/usr/local/lib/hpcha/gluster-repair-loop';
-const guardScript = '/usr/local/lib/hpcha/gluster-guard-store';
-const store = '/var/lib/glusterd';
-const storeBackup = '/var/lib/hpcha/glusterd-store.tar';
 
 /** Written before glusterd is started, so that `start` also repairs a store that has empty files. */
 export function storeGuardSteps(stage: string, on: HostName): readonly Step[] {
   const guardText = scriptFile('sh', programText('glusterfs/guard-store.sh'));
-  const dropIn = render('glusterfs/glusterd-power.conf', {guard: guardScript, store, copy: storeBackup});
+  const dropIn = render('glusterfs/glusterd-power.conf', {restoreStore: restoreStoreCommand.join(' ')});
   return [
     writeStep(stage, on, guardScript, [guardText], [], '0755'),
     writeStep(stage, on, '/etc/systemd/system/glusterd.service.d/hpcha-power.conf', dropIn),
@@ -39,7 +45,8 @@ export function repairSteps(stage: string, on: HostName, config: ClusterConfig):
   const isReplicated = replica_count > 1;
   const stallSeconds = Math.ceil(config.thresholds.heal_pending_warning_minutes * 60);
   const loop = render('glusterfs/repair-loop.sh', {
-    saveStore: [guardScript, 'save', store, storeBackup],
+    saveStore: saveStoreCommand,
+    flush: hasReplicatedBrick(on, config) ? gateCommand('flush', config) : [],
     restoreHandles: [handlesScript, mount_point, brick_path],
     wakeRemovals: [wakeScript, glusterNameOf(config, on), brick_path, '/run/hpcha'],
     check: isReplicated ? [repairScript, ...repairArguments('check', config), String(stallSeconds)] : [],
@@ -71,10 +78,6 @@ export function repairSteps(stage: string, on: HostName, config: ClusterConfig):
       operation: {kind: 'restart', unit, mark, how: 'restart'},
     }),
   ];
-}
-
-function scriptFile(shell: 'sh' | 'bash', text: string): string {
-  return `#!/bin/${shell}\n# Written by hpcha-tui.\n${text}\n`;
 }
 
 function syncDirectoriesStep(stage: string, on: HostName, config: ClusterConfig): Step {

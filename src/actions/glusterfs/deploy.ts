@@ -21,6 +21,7 @@ import {distributionOn, plannedComputeNodes, surveyOf} from '../platform.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';
 import {siteStorage} from '../storage/deploy.ts';
+import {comparisonSteps} from './deploy-comparison.ts';
 import {mountSteps} from './deploy-mount.ts';
 import {nodeMountSteps} from './deploy-node-mount.ts';
 import {peerNamesCommand, peerSteps} from './deploy-peers.ts';
@@ -135,6 +136,7 @@ function daemonSteps(controller: ControllerConfig, snapshot: Snapshot, config: C
       ? [awaitAddressStep(on, replicationAddress(controller))]
       : []),
     ...storeGuardSteps(stages.daemon.id, on),
+    ...comparisonSteps(stages.daemon.id, on, config),
     step({
       stage: stages.daemon.id,
       on,

@@ -3,8 +3,16 @@
 import {programText} from '../../assets.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {type Argv, script} from '../../core/argv.ts';
+import {repairStateDirectory} from '../../core/brick-comparison.ts';
 
-export const repairStateDirectory = '/var/lib/hpcha/gluster-repair';
+export const guardScript = '/usr/local/lib/hpcha/gluster-guard-store';
+const storeAndBackup = ['/var/lib/glusterd', '/var/lib/hpcha/glusterd-store.tar'];
+export const saveStoreCommand = [guardScript, 'save', ...storeAndBackup];
+export const restoreStoreCommand = [guardScript, 'restore', ...storeAndBackup];
+
+export function scriptFile(shell: 'sh' | 'bash', text: string): string {
+  return `#!/bin/${shell}\n# Written by hpcha-tui.\n${text}\n`;
+}
 
 export const repairProgramText = ['glusterfs/repair-handles.sh', 'glusterfs/repair-compare.sh', 'glusterfs/repair.sh']
   .map(programText)

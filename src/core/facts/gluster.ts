@@ -46,7 +46,12 @@ export type GlusterFacts = {
    * are being written, or whose writer died. `entries` means changes that another brick has missed. It is null if there
    * is no brick or the index could not be read.
    */
-  readonly brickIndex: {readonly path: string; readonly pending: 'empty' | 'writes' | 'entries'} | null;
+  readonly brickIndex: {
+    readonly path: string;
+    readonly pending: 'empty' | 'writes' | 'entries';
+    /** The number of `entries`, up to about a million. It is absent if they could not be counted. */
+    readonly count?: number;
+  } | null;
   /**
    * Whether the mount is connected to each brick, in the volume's order. It is null if nothing is mounted or the client
    * did not report it.
@@ -58,9 +63,13 @@ export type GlusterFacts = {
   readonly repair?: GlusterRepairFacts;
 };
 
-/** `skipped` means that the mount or glusterd was unavailable, which other findings report. */
+/**
+ * `skipped` means that the mount or glusterd was unavailable, which other findings report. `holding` means that glusterd
+ * waits after a power failure until the brick is marked.
+ */
 export type GlusterRepairFacts =
   | {readonly result: 'skipped'}
+  | {readonly result: 'holding'}
   | {readonly result: 'failed'}
   | {
       readonly result: 'checked';
@@ -71,6 +80,11 @@ export type GlusterRepairFacts =
       readonly stalled: number;
       /** File versions that a repair replaced and saved. */
       readonly kept: number;
+      /** Entries that differed in the last weekly comparison and were repaired, and those that were not. */
+      readonly repaired?: number;
+      readonly differing?: number;
+      /** 1 if the last comparison of the bricks stopped with an error. */
+      readonly uncompared?: number;
     };
 
 export type GlusterBrickFacts = {

@@ -1,6 +1,7 @@
 // Judges the reports of the automatic repair on the controllers. Gluster's own counts do not show these entries.
 
 import {controllersWith} from '../../config/hosts.ts';
+import {differingFile, repairedFile} from '../../core/brick-comparison.ts';
 import type {GlusterRepairFacts} from '../../core/facts/gluster.ts';
 import {asFinding, type Finding} from '../../core/finding.ts';
 import {readingValue} from '../../core/reading.ts';
@@ -25,7 +26,8 @@ export function repairFindings({snapshot, config}: Pick<JudgeInput, 'snapshot' |
     (report): report is Checked => report.result === 'checked' && report.ageSeconds < staleReportSeconds,
   );
   const unchecked = reports.filter(
-    (report) => report.result !== 'skipped' && !current.some(({host}) => host === report.host),
+    (report) =>
+      report.result !== 'skipped' && report.result !== 'holding' && !current.some(({host}) => host === report.host),
   );
   const {volume_name: volume, mount_point} = config.storage.gluster;
   const remedy = 'heal-gluster';
@@ -61,10 +63,29 @@ export function repairFindings({snapshot, config}: Pick<JudgeInput, 'snapshot' |
     ...unreadable,
     ...stalled,
     ...kept,
+    ...comparisonFindings(current, volume),
+    ...reports
+      .filter(({result}) => result === 'holding')
+      .map(({host}) => asFinding({code: 'GlusterBrickHeld', level: 'warning', where: host, service, params: {volume}})),
     ...unchecked.map(({host}) =>
       asFinding({code: 'GlusterRepairNotWorking', level: 'warning', where: host, service, params: {volume}}),
     ),
   ];
+}
+
+function comparisonFindings(reports: readonly Checked[], volume: string): readonly Finding[] {
+  return reports.flatMap(({host: where, repaired = 0, differing = 0, uncompared = 0}): readonly Finding[] => {
+    const common = {where, service} as const;
+    const differ = {...common, params: {volume, count: differing, path: differingFile}};
+    const differed = {...common, params: {volume, count: repaired, path: repairedFile}};
+    return [
+      ...(differing > 0 ? [asFinding({code: 'GlusterBricksDiffer', level: 'warning', ...differ})] : []),
+      ...(repaired > 0 ? [asFinding({code: 'GlusterBricksRepaired', level: 'info', ...differed})] : []),
+      ...(uncompared > 0
+        ? [asFinding({code: 'GlusterComparisonFailed', level: 'warning', ...common, params: {volume}})]
+        : []),
+    ];
+  });
 }
 
 /** The controllers see the same entries, so their counts are not added up. Empty if every count is zero. */

@@ -17,13 +17,15 @@ export function parseRepairReport(text: string): GlusterRepairFacts | undefined 
   const lines = files.get(repairReportFile);
   if (lines === undefined) return undefined;
   if (lines.includes('result=skipped')) return {result: 'skipped'};
-  const [writtenAt, unreadable, stalled, kept] = ['uptime', 'unreadable', 'stalled', 'kept'].map((key) =>
-    wholeNumber(lines.find((line) => line.startsWith(`${key}=`))?.slice(key.length + 1)),
-  );
+  if (lines.includes('result=holding')) return {result: 'holding'};
+  const count = (key: string) => wholeNumber(lines.find((line) => line.startsWith(`${key}=`))?.slice(key.length + 1));
+  const [writtenAt, unreadable, stalled, kept] = ['uptime', 'unreadable', 'stalled', 'kept'].map(count);
+  const comparison = ['repaired', 'differing', 'uncompared'].flatMap((key) => (count(key) ? [[key, count(key)]] : []));
   const now = wholeNumber(files.get(uptimeFile)?.[0]?.split('.')[0]);
   if (!lines.includes('result=checked') || now === undefined || writtenAt === undefined) return {result: 'failed'};
   if (unreadable === undefined || stalled === undefined || kept === undefined) return {result: 'failed'};
-  return {result: 'checked', ageSeconds: Math.max(0, now - writtenAt), unreadable, stalled, kept};
+  const ageSeconds = Math.max(0, now - writtenAt);
+  return {result: 'checked', ageSeconds, unreadable, stalled, kept, ...Object.fromEntries(comparison)};
 }
 
 function wholeNumber(text: string | undefined): number | undefined {

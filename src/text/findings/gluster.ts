@@ -99,6 +99,46 @@ export const glusterMessages = defineMessages({
     ],
     ko: ['볼륨 복구 중 교체된 파일 버전을 {path}에 보관했습니다({count}개).', '검토한 뒤 삭제하십시오.'],
   }),
+  GlusterBrickHeld: withAdvice({
+    en: [
+      '{host} was not shut down cleanly, so its glusterd waits until the files of {volume} that it may have lost are marked for healing.',
+      'It starts automatically. Follow it with journalctl -fu hpcha-gluster-mark on {host}.',
+    ],
+    ko: [
+      '{host}의 비정상 종료로 {volume}에서 손실되었을 수 있는 파일을 자가 복구 대상으로 표시할 때까지 glusterd가 대기합니다.',
+      '자동으로 시작됩니다. {host}에서 journalctl -fu hpcha-gluster-mark로 진행 상황을 확인하십시오.',
+    ],
+  }),
+  GlusterBricksDiffer: withAdvice({
+    en: [
+      'The bricks of {volume} have different contents that could not be repaired (entries: {count}).',
+      'The list is {path} on {host}. Remove the wrong copies (docs/volume-repair.md), then run systemctl start hpcha-gluster-compare there.',
+    ],
+    ko: [
+      '{volume}의 브릭 간 내용이 다르며 복구하지 못했습니다(항목 {count}개).',
+      '목록은 {host}의 {path}에 있습니다. 잘못된 복제본을 제거한 뒤(docs/volume-repair.md) 그 호스트에서 systemctl start hpcha-gluster-compare를 실행하십시오.',
+    ],
+  }),
+  GlusterBricksRepaired: withAdvice({
+    en: [
+      'The last comparison found and repaired differences between the bricks of {volume} (entries: {count}).',
+      'The list is {path} on {host}. Check the disks of the bricks.',
+    ],
+    ko: [
+      '마지막 비교에서 {volume}의 브릭 간 차이를 발견하여 복구했습니다(항목 {count}개).',
+      '목록은 {host}의 {path}에 있습니다. 브릭의 디스크를 점검하십시오.',
+    ],
+  }),
+  GlusterComparisonFailed: withAdvice({
+    en: [
+      'The comparison of the bricks of {volume} failed on {host}, so they may differ unnoticed.',
+      'Read journalctl -u hpcha-gluster-settle -u hpcha-gluster-compare on {host}.',
+    ],
+    ko: [
+      '{host}에서 {volume}의 브릭 비교가 실패하여 차이가 있어도 발견하지 못할 수 있습니다.',
+      '{host}에서 journalctl -u hpcha-gluster-settle -u hpcha-gluster-compare를 확인하십시오.',
+    ],
+  }),
   GlusterRepairNotWorking: withAdvice({
     en: [
       'The automatic repair of {volume} on {host} failed or has not finished a check for 15 minutes.',

@@ -80,6 +80,22 @@ export const glusterRules = {
     en: 'Info if the directory .hpcha/kept on the volume contains versions that a repair replaced.',
     ko: '정보: 볼륨의 .hpcha/kept 디렉터리에 복구 중 교체된 버전이 있는 경우.',
   },
+  GlusterBrickHeld: {
+    en: 'Warning while a controller marks what its brick may have lost in a power failure.',
+    ko: '경고: 컨트롤러가 정전으로 브릭에서 손실되었을 수 있는 항목을 표시하는 동안.',
+  },
+  GlusterBricksDiffer: {
+    en: 'Warning if the last weekly comparison found differences that it could not repair.',
+    ko: '경고: 마지막 주간 비교에서 복구할 수 없는 차이를 발견한 경우.',
+  },
+  GlusterBricksRepaired: {
+    en: 'Info if the last weekly comparison repaired differences.',
+    ko: '정보: 마지막 주간 비교에서 차이를 복구한 경우.',
+  },
+  GlusterComparisonFailed: {
+    en: 'Warning if the last comparison of the bricks on a controller stopped with an error.',
+    ko: '경고: 컨트롤러에서 마지막 브릭 비교가 오류로 중단된 경우.',
+  },
   GlusterRepairNotWorking: {
     en: 'Warning if the last three passes of the automatic repair failed, or its report is older than 15 minutes.',
     ko: '경고: 자동 복구의 점검이 세 번 연속 실패했거나 보고서가 15분보다 오래된 경우.',

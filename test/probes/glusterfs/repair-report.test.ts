@@ -87,6 +87,22 @@ describe('findings from the reports', () => {
     ]);
   });
 
+  it('reports a brick that waits to be marked, and the results of a comparison', () => {
+    const parsed = (...lines: readonly string[]) => parseRepairReport(output(lines)) ?? clean;
+    const compared = ['uptime=990', 'result=checked', 'unreadable=0', 'stalled=0', 'kept=0'];
+    const reports = [parsed(...compared, 'repaired=2', 'differing=1', 'uncompared=1'), parsed('result=holding')];
+    expect(
+      judged(...reports)
+        .map(({level, code, where}) => `${level} ${code} ${where}`)
+        .sort(),
+    ).toEqual([
+      'info GlusterBricksRepaired server1',
+      'warning GlusterBrickHeld server2',
+      'warning GlusterBricksDiffer server1',
+      'warning GlusterComparisonFailed server1',
+    ]);
+  });
+
   it('warns of a failed or old check, and does not repeat its counts', () => {
     expect(judged({result: 'failed'}, {...clean, ageSeconds: 901, unreadable: 1})).toMatchObject([
       {code: 'GlusterRepairNotWorking', where: 'server1'},
