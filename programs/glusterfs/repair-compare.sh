@@ -70,7 +70,7 @@ restore_differences() {
     sleep 3
     before=$differing_count
     find_differences "$state/differing"
-    read_pending
+    if skips_listing $((stall_limit / 4)); then is_healing=$has_progress; else read_pending; fi
     if [ "$differing_count" -lt "$before" ] || $is_healing || is_crawling; then
       last_progress=$SECONDS
     elif ! $has_crawled && has_several_versions && is_largest_on_majority && gluster_cli volume heal "$volume" full; then

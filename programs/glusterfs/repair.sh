@@ -196,6 +196,30 @@ read_pending() {
   ! grep -q ' - Possibly undergoing heal *$' "$work/heal-info" || is_healing=true
   sed -nE '/^(\/|<gfid:)/{s/ - (Is in split-brain|Possibly undergoing heal) *$//; s/ $//; p}' "$work/heal-info" |
     sort -u >"$work/pending"
+  [ ! -e "$work/backlog" ] || sed -i "s/ .*/ $(uptime_seconds)/" "$work/backlog"
+}
+
+# A listing examines every entry on all bricks, and slows self-heal about tenfold. So a large backlog is only counted,
+# until its count has not changed for $1 seconds since the last listing. Sets backlog and has_all_bricks.
+skips_listing() {
+  local counts before=0 since=0
+  counts=$(gluster_cli volume heal "$volume" statistics heal-count 2>&1)
+  # The command fails while another one holds the pool's lock.
+  backlog=$({
+    sed -n 's/^Number of entries: \([0-9]*\)$/\1/p' <<<"$counts"
+    find "$own_brick/.glusterfs/indices/xattrop" -type f ! -name 'xattrop-*' -printf x 2>/dev/null | wc -c
+  } | sort -n | tail -n 1)
+  [ "$backlog" -ge 1000 ] || { rm -f "$work/backlog" && return 1; }
+  has_all_bricks=false
+  [[ $counts != *'Number of entries'* || $counts == *'not connected'* ]] || has_all_bricks=true
+  [ ! -e "$work/backlog" ] || read -r before since <"$work/backlog"
+  has_progress=false
+  if [ "$backlog" != "$before" ]; then
+    has_progress=true since=$(uptime_seconds)
+    echo "$backlog $since" >"$work/backlog"
+    rm -f "$work/previous" "$work/lasting" "$work/stalled"
+  fi
+  [ $(($(uptime_seconds) - since)) -lt "$1" ]
 }
 
 # Paths for which this controller's mount has answered EIO lately, and still does.
@@ -336,6 +360,11 @@ check() {
     return
   fi
   read_bricks || { write_report result=skipped && return; }
+  if skips_listing "$stall_limit"; then
+    repair_pass /dev/null
+    report_counts "$(cat "$work/stalled" 2>/dev/null || echo 0)"
+    return
+  fi
   read_pending
   track_progress
   # While a long heal makes progress, only a sample of its entries is examined.
@@ -343,7 +372,8 @@ check() {
   repair_pass "$work/sample"
   # The daemon starts a heal when it is told to, and otherwise only after cluster.heal-timeout.
   if $has_all_bricks && { $changed || [ -s "$work/pending" ]; }; then gluster_cli volume heal "$volume" >/dev/null; fi
-  if [ "$stalled_seconds" -ge "$stall_limit" ]; then report_counts "$(wc -l <"$work/lasting")"; else report_counts 0; fi
+  if [ "$stalled_seconds" -ge "$stall_limit" ]; then wc -l <"$work/lasting"; else echo 0; fi >"$work/stalled"
+  report_counts "$(cat "$work/stalled")"
 }
 
 heal() {
@@ -351,6 +381,13 @@ heal() {
   read_bricks || fail "glusterd on $host does not describe the volume $volume"
   rm -f "$work/previous" "$work/lasting"
   while :; do
+    if skips_listing $((stall_limit / 4)); then
+      ! $has_progress || last_progress=$SECONDS
+      say "$backlog entries to heal, last progress $((SECONDS - last_progress)) s ago"
+      gluster_cli volume heal "$volume" >/dev/null 2>&1
+      sleep 5
+      continue
+    fi
     read_pending
     track_progress
     shuf -n 200 "$work/lasting" >"$work/sample"

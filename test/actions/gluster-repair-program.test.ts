@@ -27,7 +27,8 @@ const fakes = {
   glusterfs: 'for view; do :; done; rmdir "$view" && ln -s "$ROOT/brick$(printf %s "$view" | tail -c 1)" "$view"',
   gluster: `case "$*" in
     *'volume info'*) echo 'Number of Bricks: 1 x 3 = 3'; cat "$ROOT/bricks" ;;
-    *' info') for brick in 0 1 2; do cat "$ROOT/pending"; echo 'Status: Connected'; done ;;
+    *heal-count) cat "$ROOT/counts" ;;
+    *' info') echo >>"$ROOT/listings"; for brick in 0 1 2; do cat "$ROOT/pending"; echo 'Status: Connected'; done ;;
     *source-brick*) echo "$7" >"$ROOT/source"; : >"$ROOT/pending"
       from=$ROOT/brick$(printf %s "$7" | cut -c5)$8
       for brick in 0 1 2; do [ "$from" -ef "$ROOT/brick$brick$8" ] || ln -f "$from" "$ROOT/brick$brick$8"; done
@@ -126,6 +127,20 @@ it('a check counts a pending entry as stalled only after the given time without 
   };
   mkdirSync(join(root, 'state'));
   expect(['600', '600', '600', '0'].map(stalled)).toEqual(['0', '0', '0', '1']);
+});
+
+it('a check lists a large backlog only after its count has stopped changing', () => {
+  const listingsAfter = (count: number, stallSeconds: string): number => {
+    writeFileSync(join(root, 'counts'), `Number of entries: 0\nNumber of entries: ${count}\n`);
+    writeFileSync(join(root, 'state/suspects'), '/\0');
+    expect(run('check', stallSeconds).status).toBe(0);
+    return readFileSync(join(root, 'listings')).length;
+  };
+  mkdirSync(join(root, 'state'));
+  writeFileSync(join(root, 'listings'), '');
+  expect([listingsAfter(12_000, '600'), listingsAfter(11_000, '600'), listingsAfter(11_000, '600')]).toEqual([0, 0, 0]);
+  expect(listingsAfter(11_000, '0')).toBe(1);
+  expect(listingsAfter(999, '600')).toBe(2);
 });
 
 it('a check publishes the paths of the entries that stay pending, also where Gluster prints only a GFID', () => {

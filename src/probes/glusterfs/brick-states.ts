@@ -9,6 +9,7 @@ import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import type {JudgeInput} from '../judge-types.ts';
+import {withIndexCounts} from './heal-backlog.ts';
 
 export type Volume = NonNullable<GlusterVolumeFacts['volume']>;
 
@@ -28,7 +29,7 @@ export function resolveBrickStates(
   volume: Volume,
 ): ReportedVolume {
   const unseen: HostName[] = [];
-  const bricks = volume.bricks.map((brick) => {
+  const bricks = withIndexCounts(volume.bricks, given.snapshot).map((brick) => {
     // The volume reading may be up to 20 s older than the peers' confirmation that the host is down.
     if (brick.online && presenceFromPeers(given, brick.host).presence === 'lost') return {...brick, online: false};
     // The process runs, but clients cannot connect to it, so it is down for the volume.

@@ -2,6 +2,7 @@
 
 import {programText} from '../../assets.ts';
 import type {Argv} from '../../core/argv.ts';
+import {largeHealBacklog} from '../../core/brick-comparison.ts';
 import type {CheckResult} from '../../core/check.ts';
 import {isHpchaError} from '../../core/error.ts';
 import type {Text} from '../../core/message.ts';
@@ -10,6 +11,7 @@ import {t} from '../../text/phrases.ts';
 import type {CheckContext} from '../../transport/host.ts';
 import {type CheckGroup, holds, listArg, no, numberArg, textArg, unknown, yes} from '../check-group.ts';
 import {inspect} from '../host/checks.ts';
+import {largestHealCount} from './heal-backlog.ts';
 import {parseHealSummary, parsePool, parseVolumeInfo, parseVolumeStatus, type VolumeInfo} from './parse.ts';
 
 /** A heal summary queries every brick. */
@@ -191,6 +193,9 @@ async function brickState(context: CheckContext, path: string, signal: AbortSign
 
 function nothingToHeal(context: CheckContext, volume: string, signal: AbortSignal): Promise<CheckResult> {
   return unknownWhileLocked(async () => {
+    const countArgv: Argv = ['gluster', '--mode=script', 'volume', 'heal', volume, 'statistics', 'heal-count'];
+    const count = largestHealCount((await inspect(context, countArgv, signal, glusterTimeoutMs)).stdout);
+    if (count >= largeHealBacklog) return no(t('{count} entries pending heal', {count}));
     const words = ['volume', 'heal', volume, 'info', 'summary'];
     const bricks = [...parseHealSummary(await glusterXml(context, words, signal), context.host)];
     const unresponsive = bricks.filter(([, {pending}]) => pending === null).map(([name]) => name);

@@ -66,6 +66,13 @@ export function glusterIndexCommand(config: ClusterConfig): ReadCommand {
   return defineCommand('gluster-index', argv, {privileged: true, answers: [0, 1]});
 }
 
+/** Prints one character for each entry that another brick has missed. It runs only if there is such an entry. */
+export function glusterIndexCountCommand(config: ClusterConfig): ReadCommand {
+  const index = `${config.storage.gluster.brick_path}/.glusterfs/indices/xattrop`;
+  const argv = ['find', index, '-mindepth', '1', '-not', '-name', 'xattrop-*', '-printf', 'x'] as const;
+  return defineCommand('gluster-index-count', argv, {privileged: true, timeoutMs: 3_000, answers: [0, 1]});
+}
+
 /** Asks the FUSE client which bricks it is connected to. Like every access to the mount, it may hang. */
 export function glusterClientsCommand(config: ClusterConfig): ReadCommand {
   const {mount_point, volume_name} = config.storage.gluster;
@@ -122,6 +129,7 @@ export function glusterCommands(config: ClusterConfig): readonly ReadCommand[] {
     glusterLinksCommand(),
     glusterMountCommand(config),
     glusterIndexCommand(config),
+    glusterIndexCountCommand(config),
     glusterClientsCommand(config),
     glusterWriteCheckCommand(),
     glusterRepairReportCommand(),

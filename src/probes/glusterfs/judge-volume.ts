@@ -15,6 +15,7 @@ import type {LostReading} from '../cells.ts';
 import {confirmation} from '../debounce.ts';
 import type {JudgeInput} from '../judge-types.ts';
 import type {ReportedVolume, Volume} from './brick-states.ts';
+import {withIndexCounts} from './heal-backlog.ts';
 
 export function volumeFindings(input: JudgeInput, {volume, unseen}: ReportedVolume): readonly Finding[] {
   if (!volume.started)
@@ -106,9 +107,9 @@ function healLevel(input: JudgeInput, volume: Volume): FindingLevel {
   if (volume.bricks.some((brick) => !brick.online)) return 'info';
   const pendingBefore = confirmation(input, (earlier) => {
     const before = readingValue(earlier.shared.glusterVolume)?.volume;
-    return before === null || before === undefined
-      ? undefined
-      : (countEntries(before, (brick) => brick.healPending) ?? 0) > 0;
+    if (before === null || before === undefined) return undefined;
+    const bricks = withIndexCounts(before.bricks, earlier);
+    return (countEntries({...before, bricks}, (brick) => brick.healPending) ?? 0) > 0;
   });
   return pendingBefore === 'confirmed' ? 'warning' : 'info';
 }

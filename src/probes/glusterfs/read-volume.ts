@@ -15,6 +15,7 @@ import {pause} from '../pause.ts';
 import type {PerClusterProbeDefinition} from '../probe.ts';
 import {requiredOutput, resultsByName} from '../read-kit.ts';
 import * as catalogue from './commands.ts';
+import {hasLargeBacklog} from './heal-backlog.ts';
 import {inferHealCounts} from './infer-heal-counts.ts';
 import type {HealCounts, VolumeInfo, VolumeStatus} from './parse.ts';
 import {
@@ -47,7 +48,7 @@ export const glusterVolumeProbe: PerClusterProbeDefinition<'glusterVolume'> = {
     const countDeadline = context.now() + Math.max(shortestCountMs, context.timeoutMs - returnMarginMs);
     const [files, own] = await Promise.all([
       reader.readAll([catalogue.glusterVolumeFilesCommand()], signal),
-      Promise.race([context.ownReports(), pause(quickReportsMs, signal).then(() => null)]),
+      Promise.race([context.ownReports(), pause(reportsWaitMs(context.before), signal).then(() => null)]),
     ]);
     const volumes = parseVolumeFiles(
       requiredOutput(resultsByName(files), catalogue.glusterVolumeFilesCommand(), reader.host).stdout,
@@ -57,6 +58,10 @@ export const glusterVolumeProbe: PerClusterProbeDefinition<'glusterVolume'> = {
     const inferred = own === null ? null : inferHealCounts(volumes, own, reader.host, {...context, config});
     const healthy = inferred === null ? null : healthyVolumeFacts(volumes, inferred.counts, reader, config);
     if (inferred !== null && healthy !== null) return {...healthy, nothingPendingAt: inferred.since};
+    if (own !== null && hasLargeBacklog(own)) {
+      const byDaemon = await queryGlusterdWithRetry(reader, config, signal);
+      return byDaemon === 'not-deployed' ? byDaemon : volumeFacts(byDaemon, null, reader, config);
+    }
     const byClient = await readWithGlfsheal(volumes, reader, config, countDeadline - context.now(), signal);
     return byClient === 'not-deployed' || !hasNoPendingHeals(byClient)
       ? byClient
@@ -71,6 +76,12 @@ function hasNoPendingHeals({volume}: GlusterVolumeFacts): boolean {
 
 /** In a healthy cluster the per-host readings arrive within this time. If they do not, glfsheal is used. */
 const quickReportsMs = 1_000;
+
+/** A heal makes the hosts slow, and that is when glfsheal does the most harm. A brick that is down never reports. */
+function reportsWaitMs(before: GlusterVolumeFacts | null): number {
+  const isHealing = before?.volume?.bricks.every(({online}) => online) === true && !hasNoPendingHeals(before);
+  return isHealing ? 3 * quickReportsMs : quickReportsMs;
+}
 
 /**
  * Gets the pending heals from glfsheal, which is a real client. If its result is not clearly healthy, queries glusterd.

@@ -74,7 +74,7 @@ export const glusterProbe: PerHostProbeDefinition<'glusterfs'> = {
       mountAnswers: mount === null ? null : mountCheck.answers,
       mountError: mount === null ? null : mountCheck.error,
       ...processes,
-      brickIndex: readBrickIndex(answers, reader, config),
+      brickIndex: await readBrickIndex(answers, reader, config, signal),
       brickLinks: mount === null ? null : links,
       writeCheckAgeSeconds: writeCheckAge(
         requiredOutput(answers, catalogue.glusterWriteCheckCommand(), reader.host).stdout,
@@ -113,9 +113,17 @@ async function queryPool(reader: HostReader, signal: AbortSignal): Promise<PoolV
   return parsePool((await reader.read(catalogue.glusterPoolCommand(), signal)).stdout, reader.host);
 }
 
-function readBrickIndex(answers: ResultsByName, reader: HostReader, config: ClusterConfig): GlusterFacts['brickIndex'] {
+async function readBrickIndex(
+  answers: ResultsByName,
+  reader: HostReader,
+  config: ClusterConfig,
+  signal: AbortSignal,
+): Promise<GlusterFacts['brickIndex']> {
   const output = requiredOutput(answers, catalogue.glusterIndexCommand(config), reader.host);
-  return brickIndex(output.stdout, config.storage.gluster.brick_path);
+  const index = brickIndex(output.stdout, config.storage.gluster.brick_path);
+  if (index?.pending !== 'entries') return index;
+  const [counted] = await reader.readAll([catalogue.glusterIndexCountCommand(config)], signal);
+  return counted === undefined || counted.kind === 'error' ? index : {...index, count: counted.output.stdout.length};
 }
 
 /** A mount that does not respond is judged elsewhere. Here it only makes the connections unknown. */

@@ -157,7 +157,10 @@ describe('checks of Gluster', () => {
       holds(
         ask(
           'gluster-brick-spare',
-          hostWith([[/heal v info summary/, {stdout: heal(pending)}]]),
+          hostWith([
+            [/heal-count/, {stdout: 'Number of entries: 7\n'}],
+            [/heal v info summary/, {stdout: heal(pending)}],
+          ]),
           {volume: 'v', leaving: 'server3'},
           {server3: hostWith([[/^pgrep -x glusterfsd/, {exitCode}]])},
         ),
@@ -166,6 +169,12 @@ describe('checks of Gluster', () => {
     expect(await asked(0, '7')).toBe('no');
     expect(await asked(0, '-')).toBe('unknown');
     expect(await asked(1, '-')).toBe('yes');
+  });
+
+  it('gluster-heal-zero: does not list a large backlog', async () => {
+    const host = hostWith([[/heal-count/, {stdout: 'Number of entries: 0\n\nNumber of entries: 12936\n'}]]);
+    const answer = await ask('gluster-heal-zero', host, {volume: 'v'});
+    expect([answer.holds, String(answer.saw)]).toEqual(['no', '12936 entries pending heal']);
   });
 
   it('gluster-caught-up: does not wait for a disk that was replaced', async () => {

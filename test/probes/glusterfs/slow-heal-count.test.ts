@@ -60,3 +60,36 @@ it('keeps the count of the first sample if the short second sample has no time f
   expect(codes).toContain('warning GlusterHealPending cluster');
   expect(codes.join()).not.toContain('GlusterHealUnknown');
 });
+
+it('shows the count of a large backlog from the index, and runs no listing', async () => {
+  const recorded = onlineVolume();
+  const asked: string[] = [];
+  const connection = (host: string) => {
+    const {reader} = recorded.connection(host);
+    const index = `${labConfig().storage.gluster.brick_path}/.glusterfs/indices`;
+    const outputs = {
+      'gluster-index': `d ${index}/xattrop\nd ${index}/dirty\n${host === 'server3' ? '' : `e ${index}/xattrop/a\n`}`,
+      'gluster-index-count': 'x'.repeat(12_936),
+    };
+    const read = (command, signal) => {
+      asked.push(command.name);
+      return reader.read(command, signal);
+    };
+    const readOne = async (command, signal) => {
+      const stdout = outputs[command.name];
+      if (stdout === undefined) return (await reader.readAll([command], signal))[0];
+      return {kind: 'output', command, output: {exitCode: 0, stdout, stderr: '', tookMs: 1, truncated: false}};
+    };
+    const readAll = (commands, signal) => Promise.all(commands.map((command) => readOne(command, signal)));
+    return {reader: {...reader, read, readAll}};
+  };
+  const deps = {config: labConfig(), transport: {connection}, now: () => Date.now()};
+  const status = readTwice(['reach', 'glusterfs', 'glusterVolume'], deps, new AbortController().signal);
+  await vi.runAllTimersAsync();
+  const {judgement} = await status;
+  expect(asked).not.toContain('gluster-heal-summary');
+  expect(judgement.findings.filter(({service}) => service === 'glusterfs')).toMatchObject([
+    {code: 'GlusterHealPending', level: 'warning', params: {count: 12_936}},
+  ]);
+  expect(judgement.services.glusterfs).toMatchObject({tolerance: 0});
+});
