@@ -1,5 +1,6 @@
 // What every part of a running campaign works with, and how it runs commands on the lab's machines.
 
+import {programText} from '../../assets.ts';
 import {HpchaError, isHpchaError} from '../../core/error.ts';
 import {hostOf, inHost, isOn, type LabContext} from '../context.ts';
 import {attempt, lastLines, type Outcome} from '../run-program.ts';
@@ -65,6 +66,11 @@ export function failureOf({exitCode, stdout, stderr}: Outcome): string {
 
 export function asUser(argv: readonly string[]): readonly string[] {
   return ['setpriv', '--reuid', LOAD_USER, '--regid', LOAD_USER, '--clear-groups', ...argv];
+}
+
+/** Calls a function of programs/lab/chaos-data.sh. */
+export function dataFunction(name: 'ask_redis' | 'read_unsynced', argument: string): readonly string[] {
+  return ['sh', '-c', `${programText('lab/chaos-data.sh')}\n${name} "$1"`, 'sh', argument];
 }
 
 /** The same campaign for work that must finish after Ctrl-C too, such as removing a fault. */

@@ -6,6 +6,7 @@ import {
   asUser,
   attemptOn,
   type Campaign,
+  dataFunction,
   failureOf,
   holdsWithin,
   JOB_LOG,
@@ -13,7 +14,7 @@ import {
   LOAD_USER,
 } from './campaign-context.ts';
 import {jobSample} from './checks/job-sample.ts';
-import type {FinalState, JobStart, QueuedJob, ReadBack} from './history.ts';
+import type {FinalState, JobStart, QueuedJob, ReadBack, UnsyncedItem} from './history.ts';
 
 const SAMPLE_MS = 120_000;
 
@@ -72,6 +73,24 @@ async function readFiles(campaign: Campaign, host: string): Promise<ReadBack<str
   return {host, items: pairs.flatMap(([name = '', content]) => (name === content ? [name] : []))};
 }
 
+async function readUnsynced(campaign: Campaign, host: string): Promise<ReadBack<UnsyncedItem>> {
+  const read = await readLines(
+    campaign,
+    host,
+    dataFunction('read_unsynced', `${campaign.sharedDirectory}/unsynced`),
+    300,
+  );
+  return mapFields(read, ([kind, name = '', digest = '']) => (kind === 'file' ? {file: name, digest} : {key: name}));
+}
+
+/** In cluster mode, only the master of the set's slot has it. An error in place of the members is a missing key. */
+async function readRedisKeys(campaign: Campaign): Promise<readonly ReadBack<string>[]> {
+  const command = dataFunction('ask_redis', 'SMEMBERS hpcha-chaos');
+  const reads = await Promise.all(campaign.controllers.map((host) => readLines(campaign, host, command)));
+  const owners = reads.filter((read) => 'error' in read || !read.items[0]?.startsWith('MOVED '));
+  return owners.length > 0 ? owners : reads;
+}
+
 /** The long job and unfinished short jobs could otherwise occupy every CPU that the sample needs. */
 async function freeCpus(campaign: Campaign, queue: readonly QueuedJob[]): Promise<void> {
   const ids = queue
@@ -108,11 +127,14 @@ export async function readFinalState(campaign: Campaign, loadStoppedAt: number):
   const queue = await readQueue(campaign);
   const released = 'items' in queue ? jobSample(campaign.history, queue.items) : [];
   if ('items' in queue) await freeCpus(campaign, queue.items);
-  const [unequalTables, rows, files] = await Promise.all([
+  const [unequalTables, rows, files, unsynced, redisKeys] = await Promise.all([
     readUnequalTables(campaign),
     Promise.all(campaign.controllers.map((host) => readRows(campaign, host))),
     Promise.all(allHosts(campaign).map((host) => readFiles(campaign, host))),
+    Promise.all(allHosts(campaign).map((host) => readUnsynced(campaign, host))),
+    readRedisKeys(campaign),
     runSample(campaign, released),
   ]);
-  return {loadStoppedAt, rows, unequalTables, files, queue, released, jobStarts: await readJobStarts(campaign)};
+  const jobStarts = await readJobStarts(campaign);
+  return {loadStoppedAt, rows, unequalTables, files, unsynced, redisKeys, queue, released, jobStarts};
 }

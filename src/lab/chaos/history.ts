@@ -1,7 +1,21 @@
 // Everything that a campaign observed. The checks read nothing else. Times are milliseconds since the epoch.
 
-export const OPERATION_KINDS = ['row', 'file', 'held-job', 'short-job', 'active-probe'] as const;
+export const OPERATION_KINDS = [
+  'row',
+  'file',
+  'held-job',
+  'short-job',
+  'active-probe',
+  'unsynced-file',
+  'append',
+  'read-back',
+  'redis-key',
+] as const;
 export type OperationKind = (typeof OPERATION_KINDS)[number];
+
+/** The sizes that programs/lab/chaos-load.sh writes. Each host appends to its own file, `log-HOST`. */
+export const UNSYNCED_FILE_BYTES = 50_000;
+export const APPEND_BYTES = 100;
 
 /** One operation of the load. An operation that was not acknowledged may or may not have taken effect. */
 export type Operation = {
@@ -13,6 +27,8 @@ export type Operation = {
   readonly end: number;
   readonly acknowledged: boolean;
   readonly jobId?: number;
+  /** What a `read-back` got of each log and of each incomplete file, without zeros. */
+  readonly intactBytes?: Readonly<Record<string, number>>;
 };
 
 export type Fault = {
@@ -21,6 +37,7 @@ export type Fault = {
   readonly until: number;
   /** Whether the fault may stop a slurmctld on these hosts without warning. A full volume, for example, may not. */
   readonly mayStopSlurm: boolean;
+  readonly controllersLosingPower?: readonly string[];
 };
 
 export type StatusSample = {readonly at: number; readonly isOk: boolean};
@@ -59,6 +76,9 @@ export type ReadBack<T> = {readonly host: string} & ({readonly items: readonly T
 export type QueuedJob = {readonly jobId: number; readonly key: string; readonly state: string};
 export type JobStart = {readonly jobId: number; readonly key: string; readonly at: number};
 
+/** The digest of an unsynced file, or the key of a write that is intact. */
+export type UnsyncedItem = {readonly file: string; readonly digest: string} | {readonly key: string};
+
 /** What was read from the cluster after the load had stopped. */
 export type FinalState = {
   readonly loadStoppedAt: number;
@@ -66,6 +86,8 @@ export type FinalState = {
   /** The tables that are not equal on all database servers. */
   readonly unequalTables: ReadBack<string>;
   readonly files: readonly ReadBack<string>[];
+  readonly unsynced: readonly ReadBack<UnsyncedItem>[];
+  readonly redisKeys: readonly ReadBack<string>[];
   readonly queue: ReadBack<QueuedJob>;
   /** The held jobs that were released to prove that they can run. */
   readonly released: readonly QueuedJob[];

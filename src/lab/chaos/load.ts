@@ -1,4 +1,4 @@
-// The load: loops inside each machine that write rows and files, submit jobs and probe slurmctld.
+// The load: loops inside each machine that write rows, keys and files, submit jobs and probe slurmctld.
 
 import {spawn} from 'node:child_process';
 import {Socket} from 'node:net';
@@ -23,17 +23,27 @@ const UNIT = 'hpcha-chaos-load.service';
 const EXIT_NO_SUCH_UNIT = 5;
 
 export function loadKinds({controllers}: Campaign, host: string): readonly OperationKind[] {
-  return controllers.includes(host) ? ['row', 'file', 'held-job', 'active-probe'] : ['file', 'held-job', 'short-job'];
+  const everywhere = ['file', 'held-job', 'unsynced-file', 'append', 'read-back'] as const;
+  return controllers.includes(host)
+    ? ['row', ...everywhere, 'redis-key', 'active-probe']
+    : [...everywhere, 'short-job'];
 }
 
 /** Parses a line of programs/lab/chaos-load.sh. */
 export function parseOperation(host: string, line: string): Operation | undefined {
-  const [, word, key = '', start, end, code, jobId] = /^(\S+) (\S+) ([\d.]+) ([\d.]+) (\d+) (\d*)/.exec(line) ?? [];
+  const [, word, key = '', start, end, code, output = ''] =
+    /^(\S+) (\S+) ([\d.]+) ([\d.]+) (\d+) (.*)/.exec(line) ?? [];
   const kind = OPERATION_KINDS.find((each) => each === word);
   if (kind === undefined) return undefined;
   const toMs = (seconds: string | undefined): number => Math.round(Number(seconds) * 1000);
   const times = {start: toMs(start), end: toMs(end)};
-  return {kind, host, key, ...times, acknowledged: code === '0', ...(jobId ? {jobId: Number(jobId)} : {})};
+  const operation = {kind, host, key, ...times, acknowledged: code === '0'};
+  if (kind === 'read-back') {
+    const sizes = [...output.matchAll(/(\S+)=(\d+)/g)].map(([, file = '', bytes]) => [file, Number(bytes)] as const);
+    return {...operation, intactBytes: Object.fromEntries(sizes)};
+  }
+  const jobId = /^\d+/.exec(output)?.[0];
+  return jobId === undefined ? operation : {...operation, jobId: Number(jobId)};
 }
 
 /** The controller whose slurmctld last responded as active. */
@@ -65,7 +75,9 @@ export async function startLoad(campaign: Campaign, host: string): Promise<void>
     seen.ended = true;
   });
   child.stderr.on('data', noteError);
-  child.stdin.once('error', noteError).end(`${programText('lab/chaos-load.sh')}\n`);
+  child.stdin
+    .once('error', noteError)
+    .end(`${programText('lab/chaos-data.sh')}\n${programText('lab/chaos-load.sh')}\n`);
   createInterface({input: child.stdout}).on('line', (line) => {
     const operation = parseOperation(host, line);
     if (operation !== undefined) record(campaign, operation);

@@ -87,6 +87,8 @@ const RECIPES: readonly [Recipe, ...Recipe[]] = [
   ['frozen controller', freeze],
   ['full disk', (random, host) => [{kind: 'full-disk', host, during: hold(random)}]],
   ['full volume', (random) => [{kind: 'full-volume', during: hold(random)}]],
+  ['hung disk', SCENARIOS['hung-disk']],
+  ['unreachable compute node', SCENARIOS['unreachable-node']],
   ['killed daemon', killOneOf(['mariadb', 'glusterd', 'brick', 'redis', 'keepalived', 'slurmdbd'])],
   killSlurmDaemon,
   killSlurmDaemon,

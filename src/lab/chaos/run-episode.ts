@@ -48,8 +48,10 @@ async function runStep(stage: Stage, step: Step): Promise<void> {
   switch (step.kind) {
     case 'wait':
       return delay(step.seconds * 1000, undefined, {signal: lab.signal});
-    case 'power-off':
-      return recorded(campaign, hosts, true, () => powerOffAll(lab, hosts));
+    case 'power-off': {
+      const controllers = hosts.filter((host) => campaign.controllers.includes(host));
+      return recorded(campaign, hosts, true, () => powerOffAll(lab, hosts), controllers);
+    }
     case 'shut-down':
       return recorded(campaign, hosts, true, () =>
         onEach(async (host) => {
@@ -82,12 +84,13 @@ async function recorded(
   hosts: readonly string[],
   mayStopSlurm: boolean,
   inject: () => Promise<unknown>,
+  controllersLosingPower: readonly string[] = [],
 ): Promise<void> {
   const from = Date.now();
   try {
     await inject();
   } finally {
-    history.faults.push({hosts, from, until: Date.now(), mayStopSlurm});
+    history.faults.push({hosts, from, until: Date.now(), mayStopSlurm, controllersLosingPower});
   }
 }
 

@@ -1,10 +1,11 @@
-// What a campaign keeps on the cluster: a table, a shared directory, jobs and a log of job starts.
+// What a campaign keeps on the cluster: a table, a Redis set, a shared directory, jobs and a log of job starts.
 
 import {dirname} from 'node:path';
 import {HpchaError} from '../../core/error.ts';
 import {
   allHosts,
   type Campaign,
+  dataFunction,
   JOB_LOG,
   JOB_NAME_PREFIX,
   LOAD_USER,
@@ -31,7 +32,14 @@ export async function createWorkspace(campaign: Campaign): Promise<void> {
   await removeWorkspace(campaign);
   const table = 'CREATE DATABASE hpcha_chaos; CREATE TABLE hpcha_chaos.written (id VARCHAR(100) PRIMARY KEY)';
   await runOn(campaign, controllers[0], ['mariadb', '-e', table]);
-  await runOn(campaign, controllers[0], ['install', '-d', '-o', LOAD_USER, sharedDirectory]);
+  await runOn(campaign, controllers[0], [
+    'install',
+    '-d',
+    '-o',
+    LOAD_USER,
+    sharedDirectory,
+    `${sharedDirectory}/unsynced`,
+  ]);
   for (const node of nodes) {
     await runOn(campaign, node, ['install', '-d', '-o', LOAD_USER, LOCAL_DIRECTORY]);
     await runOn(campaign, node, ['install', '-o', LOAD_USER, '-m', '0644', '/dev/null', JOB_LOG]);
@@ -49,5 +57,7 @@ export async function removeWorkspace(campaign: Campaign): Promise<void> {
     .map(({jobId}) => String(jobId));
   if (ids.length > 0) await runOn(campaign, controller, ['scancel', '--quiet', ...ids], 120);
   await runOn(campaign, controller, ['mariadb', '-e', 'DROP DATABASE IF EXISTS hpcha_chaos']);
+  // The master deletes the key, and the replicas refuse.
+  for (const host of campaign.controllers) await runOn(campaign, host, dataFunction('ask_redis', 'DEL hpcha-chaos'));
   await runOn(campaign, controller, ['rm', '-rf', '--one-file-system', dirname(campaign.sharedDirectory)], 180);
 }

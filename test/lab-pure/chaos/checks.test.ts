@@ -12,6 +12,7 @@ import {
   type OperationKind,
   type QueuedJob,
 } from '../../../src/lab/chaos/history.ts';
+import {parseOperation} from '../../../src/lab/chaos/load.ts';
 
 const END = 300;
 const seconds = Array.from({length: END}, (_, second) => second);
@@ -43,8 +44,8 @@ function historyOf({
   return {
     ...emptyHistory(0),
     operations: seconds.flatMap((second) => [
-      ...(['row', 'file', 'held-job', 'short-job'] as const).map((kind) =>
-        operation(kind, 'node001', second, works(kind, second)),
+      ...(['row', 'file', 'held-job', 'short-job', 'unsynced-file', 'append', 'read-back', 'redis-key'] as const).map(
+        (kind) => operation(kind, 'node001', second, works(kind, second)),
       ),
       ...['server1', 'server2'].map((host) => operation('active-probe', host, second, active(second).includes(host))),
     ]),
@@ -55,6 +56,8 @@ function historyOf({
 
 const keys = (kind: OperationKind, ...without: readonly number[]): readonly string[] =>
   seconds.filter((second) => !without.includes(second)).map((second) => `${kind}-${second}`);
+const unsyncedKeys = (...without: readonly number[]) =>
+  [...keys('unsynced-file'), ...keys('append', ...without)].map((key) => ({key}));
 const heldJob = (jobId: number): QueuedJob => ({jobId, key: `held-job-${jobId}`, state: 'PENDING'});
 const queueWithout = (...lost: readonly number[]) => ({
   host: 'node001',
@@ -68,6 +71,8 @@ const intact: FinalState = {
   loadStoppedAt: END * 1000,
   rows: [{host: 'server1', items: keys('row')}],
   files: [{host: 'server1', items: keys('file')}],
+  unsynced: [{host: 'server1', items: unsyncedKeys()}],
+  redisKeys: [{host: 'server1', items: keys('redis-key')}],
   unequalTables: {host: 'server1', items: []},
   queue: queueWithout(),
   released: [heldJob(7)],
@@ -243,4 +248,56 @@ it('a cluster that did not recover fails, and so does a service that had to work
   const recoveries = [{episode: 1, tookMs: 240_000, recovered: false, problems: ['verdict critical']}];
   const expectations = [{service: 'vip', met: false, waitedMs: 150_000}];
   expect(failedChecks({...historyOf(), recoveries, expectations})).toEqual(['no-recovery', 'service-down']);
+});
+
+describe('unsynced files and Redis keys', () => {
+  const violations = (history: History, final: Partial<FinalState> = {}) =>
+    checkHistory(history, {...intact, ...final}).map(({check}) => check);
+  const powerFailure = (second: number, ...hosts: readonly string[]): Fault => ({
+    hosts,
+    from: second * 1000,
+    until: second * 1000,
+    mayStopSlurm: true,
+    controllersLosingPower: hosts,
+  });
+
+  it('an append must survive one controller, and may be lost only if two lose power soon after it', () => {
+    const lost = {unsynced: [{host: 'server1', items: unsyncedKeys(100)}]};
+    const after = (...faults: readonly Fault[]) => violations(historyOf({faults}), lost);
+    expect(after(powerFailure(103, 'server2'))).toEqual(['lost-write']);
+    expect(after(powerFailure(103, 'server2'), powerFailure(150, 'server2'))).toEqual(['lost-write']);
+    expect(after(powerFailure(90, 'server2', 'server3'))).toEqual(['lost-write']);
+    expect(after(powerFailure(280, 'server2', 'server3'))).toEqual(['lost-write']);
+    expect(after(powerFailure(103, 'server2'), powerFailure(110, 'server3'))).toEqual([]);
+  });
+
+  it.each([
+    ['unsynced-file-50=24576', ['damaged-read']],
+    ['log-node001=9400', ['damaged-read']],
+    ['log-node001=9500 unsynced-file-99=0', []],
+  ])('a read-back at 100 s that reports %s gives %j, even if all is intact at the end', (output, expected) => {
+    const history = historyOf();
+    const read = parseOperation('server2', `read-back key 100.0 100.5 0 ${output} `);
+    history.operations.push(...(read === undefined ? [] : [read]));
+    expect(violations(history)).toEqual(expected);
+  });
+
+  it('fails if hosts read different contents, even after all controllers lost power', () => {
+    const history = historyOf({faults: [powerFailure(100, 'server1', 'server2', 'server3')]});
+    const read = (host: string, ...digests: readonly string[]) => ({
+      host,
+      items: [...unsyncedKeys(), ...digests.map((digest) => ({file: 'log-node001', digest}))],
+    });
+    expect(violations(history, {unsynced: [read('server1', 'a'), read('node001', 'a')]})).toEqual([]);
+    expect(violations(history, {unsynced: [read('server1', 'a'), read('node001', 'b')]})).toEqual(['hosts-differ']);
+    expect(violations(history, {unsynced: [read('server1', 'a'), read('node001')]})).toEqual(['hosts-differ']);
+  });
+
+  it('a Redis key may be lost only around a fault', () => {
+    const history = historyOf({faults: [powerFailure(100, 'server2')]});
+    const without = (second: number) => ({redisKeys: [{host: 'server1', items: keys('redis-key', second)}]});
+    expect(violations(history, without(95))).toEqual([]);
+    expect(violations(history, without(60))).toEqual(['lost-write']);
+    expect(violations(history, without(140))).toEqual(['lost-write']);
+  });
 });

@@ -32,11 +32,17 @@ describe('a random schedule', () => {
 
   it('draws every kind of fault, and starts some during a recovery', () => {
     expect([...new Set(steps.map(({kind}) => kind))].sort()).toEqual([
-      ...['freeze', 'full-disk', 'full-volume', 'kill', 'link-down', 'operator', 'packet-loss', 'partition'],
-      ...['power-off', 'power-on', 'restart-mariadb', 'shut-down', 'wait'],
+      ...['expect', 'freeze', 'full-disk', 'full-volume', 'hung-disk', 'kill', 'link-down', 'operator', 'packet-loss'],
+      ...['partition', 'power-off', 'power-on', 'restart-mariadb', 'shut-down', 'wait'],
     ]);
     expect(new Set(steps.flatMap((step) => ('drops' in step ? [step.drops] : []))).size).toBe(3);
     expect(episodes.some(({awaitsRecovery}) => !awaitsRecovery)).toBe(true);
+  });
+
+  it.each(SCENARIO_NAMES)('draws the faults of the scenario %s', (name) => {
+    const faultOf = (step: Step): string => ('peers' in step ? `${step.kind} ${step.peers.join()}` : step.kind);
+    const ofScenario = scenarioSchedule(name, 1).episodes.flatMap((episode) => flatten(episode.steps));
+    expect(steps.map(faultOf)).toEqual(expect.arrayContaining(ofScenario.map(faultOf)));
   });
 
   it('aims at least half of the faults on one host at the active controller', () => {

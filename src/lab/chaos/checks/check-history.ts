@@ -4,6 +4,7 @@ import {acknowledged, type FinalState, type History, OPERATION_KINDS} from '../h
 import {checkJobIds, checkJobStarts, checkLongJob, checkQueue} from './jobs.ts';
 import {checkRecovery} from './recovery.ts';
 import {checkSingleActive} from './single-active.ts';
+import {checkUnsynced} from './unsynced.ts';
 import {checkVerdict} from './verdict.ts';
 import {type Violation, violationOf} from './violation.ts';
 import {checkWrites} from './writes.ts';
@@ -11,6 +12,7 @@ import {checkWrites} from './writes.ts';
 export function checkHistory(history: History, final: FinalState): readonly Violation[] {
   return [
     ...checkWrites(history, final),
+    ...checkUnsynced(history, final),
     ...checkQueue(history, final),
     ...checkLongJob(history),
     ...checkJobStarts(history, final),

@@ -3,6 +3,8 @@
 export type Violation = {
   readonly check:
     | 'lost-write'
+    | 'damaged-read'
+    | 'hosts-differ'
     | 'lost-job'
     | 'job-cannot-run'
     | 'running-job-killed'
