@@ -41,10 +41,12 @@ export async function* compareCopies(comparison: Comparison): AsyncGenerator<Dif
     const pathsOf = (entries: readonly Entry[]) => entries.map(({path}) => path);
     yield* restoreNames(comparison, pathsOf(batch.filter(({versions}) => isIncomplete(versions))));
     const files = await recordsOf(comparison, pathsOf(batch.filter(({versions}) => versions.every(isFile))));
-    // An accusation that no index lists would never be healed. After a power failure, the gate has listed its own.
-    if (flushedAt === undefined)
-      for (const {path, trusted} of files)
-        if (trusted.length < comparison.dataBricks) await comparison.volume.sync(path);
+    // Gluster takes an accused file for indexed, even when it creates it on a brick (afr_new_entry_mark_status). The
+    // gate cannot index a file that its brick lacks, and one that no index lists would never be healed.
+    const dataCopies = bricks.filter(({isArbiter}) => !isArbiter).length;
+    const sound = new Set(files.filter(({trusted}) => trusted.length === dataCopies).map(({path}) => path));
+    for (const {path, versions} of batch)
+      if (!sound.has(path) && versions.some(isFile)) await comparison.volume.sync(path);
     yield* compareFiles(comparison, files);
   }
 }

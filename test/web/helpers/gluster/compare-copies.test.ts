@@ -88,6 +88,20 @@ describe('after all controllers lost power', () => {
     await fc.assert(property, {seed: 92, numRuns: 60});
   });
 
+  it('has Gluster index the files that are accused or missing, and no others', async () => {
+    const bricks = threeBricks();
+    bricks.write('/accused', '', 'ab', 'ab');
+    bricks.write('/missing', null, 'ab', 'ab');
+    bricks.write('/same', 'ab', 'ab', 'ab');
+    const pending = {data: 1, metadata: 0, entry: 1};
+    await bricks.attributes.accuse(
+      bricks.copies[1],
+      'a',
+      new Map(['', '/accused'].map((path) => [gfidOf(path), pending])),
+    );
+    expect((await compare(bricks, {flushedAt: Date.now()})).calls.sort()).toEqual(['sync /accused', 'sync /missing']);
+  });
+
   it('a copy with data wins against a hole, even if only two bricks are back', async () => {
     const bricks = threeBricks();
     bricks.write('/file', 'a\0\0d', 'abcd', null);
