@@ -3,8 +3,9 @@
 import {describe, expect, test} from 'vitest';
 import {slurmPhase} from '../../src/actions/slurm/deploy.ts';
 import {planTakeover} from '../../src/actions/slurm/takeover-slurm.ts';
+import {presenceFromPeers} from '../../src/cluster/presence.ts';
 import {judgeSlurm} from '../../src/probes/slurm/judge.ts';
-import {bareSnapshot, codesOf, configOf, lost, planOf, seen, withReadings} from './support/cluster.ts';
+import {bareSnapshot, codesOf, configOf, gluster, lost, planOf, seen, withReadings} from './support/cluster.ts';
 import {controller, healthy} from './support/healthy.ts';
 import {fileOn, partOf} from './support/parts.ts';
 
@@ -77,6 +78,13 @@ describe('takeover-slurm', () => {
     expect(codesOf(takeover(withoutServer1(60)))).toEqual(['SlurmPeerUnseen@server1']);
     const plan = planOf(takeover(withoutServer1(60), ['SlurmPeerUnseen:server1']));
     expect([movesOf(plan), plan.without]).toEqual([['server2: become the active controller'], ['server1']]);
+  });
+
+  test("accepts the override although Gluster's slow peer list still has the controller", () => {
+    const peers = [{uuid: 'x', hostnames: ['server1'], hostname: 'server1', connected: true, state: 3}];
+    const snapshot = withReadings(withoutServer1(60), 'glusterfs', {server2: seen({...gluster(), peers})});
+    expect(presenceFromPeers({snapshot, config}, 'server1').presence).toBe('alive');
+    expect(takeover(snapshot, ['SlurmPeerUnseen:server1']).kind).toBe('plan');
   });
 
   test('accepts the report of a BMC instead', () => {

@@ -91,7 +91,7 @@ it('keeps the queue in a takeover from the primary controller, which has lost po
   await site.lab.poweroff('server1');
   const codes = async () => (await statusOf(site.config)).status.findings.map(({code}) => code);
   await expect.poll(codes, soon).toContain('SlurmTakeoverNeeded');
-  await site.run('takeover-slurm --override SlurmPeerUnseen:server1', 'server2');
+  await site.run('takeover-slurm --override SlurmPeerUnseen:server1');
   await expect.poll(async () => (await site.lab.ssh('node001', listJobs)).stdout.trim(), soon).toBe(before);
   await site.lab.poweron('server1');
   await site.calm(...expectedProblems);

@@ -45,7 +45,7 @@ it('takes over from a failed controller only when that is confirmed to be off', 
   await expect.poll(slurmCodes, soon).toContain('SlurmTakeoverNeeded');
   expect((await site.attempt('takeover-slurm', 'server1')).stderr).toContain('--override SlurmPeerUnseen:server2');
   expect(await output('server1', 'pgrep -x slurmctld')).toBe('');
-  await site.run('takeover-slurm --override SlurmPeerUnseen:server2', 'server1');
+  await site.run('takeover-slurm --override SlurmPeerUnseen:server2');
   expect(await queue()).toBe(before);
 });
 

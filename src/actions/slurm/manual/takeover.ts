@@ -35,13 +35,18 @@ export function unreadControllers({nodes}: SlurmControl): readonly SlurmNode[] {
   return nodes.filter(({facts}) => facts === null);
 }
 
+/** Gluster lists a peer as connected for most of a minute after its power failure, so only quick sources count. */
+function showsSignOfLife(context: ActionContext<unknown>, host: HostName): boolean {
+  const {presence, votes} = presenceFromPeers(context, host);
+  const isHeard = votes.some(({says, quick}) => says === 'there' && quick);
+  return presence === 'reached' || isHeard || slurmView(context).inControl?.host === host;
+}
+
 /** Its BMC or the operator can confirm that an unread controller is powered off, unless it shows a sign of life. */
 export function confirmPoweredOff(context: ActionContext<unknown>, control: SlurmControl): OverrideResult {
   const findings = unreadControllers(control).flatMap(({host, why}): readonly Finding[] => {
     const base = {level: 'critical', where: host, service: 'slurm', params: {why: why ?? '?'}} as const;
-    const {presence} = presenceFromPeers(context, host);
-    const isAlive = presence === 'alive' || presence === 'reached' || slurmView(context).inControl?.host === host;
-    if (isAlive) return [{...base, code: 'SlurmPeerAlive'}];
+    if (showsSignOfLife(context, host)) return [{...base, code: 'SlurmPeerAlive'}];
     return isConfirmedOff(context, host) ? [] : [{...base, code: 'SlurmPeerUnseen', overridable: true}];
   });
   return applyOverrides(findings, context.overrides);
