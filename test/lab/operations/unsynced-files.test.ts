@@ -104,6 +104,9 @@ it('the weekly comparison repairs a changed byte and a lost file, and reports th
   await damage('server3', `printf damaged | dd of=holed bs=1 seek=777 conv=notrunc status=none && ${dropFile}`);
   await on('server1', 'systemctl start --wait hpcha-gluster-compare.service');
   await expect.poll(() => digest('server3', onBrick), eventually).toBe(whole);
-  await expect.poll(() => on('server1', 'cat /run/hpcha/checks/gluster-repair'), eventually).toContain('repaired=2');
+  // Any lookup restores the lost name, and the repair service may come first after the earlier power failures.
+  await expect
+    .poll(() => on('server1', 'cat /run/hpcha/checks/gluster-repair'), eventually)
+    .toMatch(/^repaired=[12]$/m);
   expect(await on('server1', 'grep -rl damaged /mnt/glusterfs/.hpcha/kept')).toMatch(/server3-.*\/unsynced\/holed$/);
 }, 400_000);
