@@ -45,7 +45,7 @@ export const coverage: Readonly<Record<string, Coverage>> = {
   'galera-view-change': {minutes: 3, subjects: ['galera']},
   'gluster-faults': {minutes: 17, subjects: ['volume']},
   'gluster-repair': {minutes: 13, subjects: ['volume']},
-  'gluster-tls': {minutes: 7, subjects: ['volume'], rotation: 'platform'},
+  'gluster-tls': {minutes: 7, subjects: ['hosts'], also: ['volume'], rotation: 'platform'},
   'healthy-under-load': {minutes: 23, subjects: ['diagnosis', 'health'], rotation: 'load'},
   'ldap-sign-in': {minutes: 3, subjects: ['signIn']},
   login: {minutes: 8, subjects: ['hosts'], also: ['vip', 'slurm']},

@@ -175,11 +175,12 @@ describe('a stop of web', () => {
     expect(marksIn(stop(up()))).toEqual([]);
   });
 
-  it('is reversed by phase 6, whose last step on each controller creates the marker', () => {
+  it('is reversed by phase 6, whose last change on each controller creates the marker', () => {
     const part = webPhase.plan(up(), config);
     if (part.kind !== 'part') throw new Error('refused');
     for (const host of ['server1', 'server2', 'server3']) {
-      expect(part.steps.filter(({on}) => on === host).at(-1)?.operation).toMatchObject({kind: 'file', path: mark});
+      const changes = part.steps.filter(({on, operation}) => on === host && operation.kind !== 'verify');
+      expect(changes.at(-1)?.operation).toMatchObject({kind: 'file', path: mark});
     }
   });
 

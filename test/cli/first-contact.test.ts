@@ -86,7 +86,7 @@ describe('setup on a host that accepts no key yet', () => {
     expect(io.out()).toContain('~ server1    add the key to authorized_keys');
     // A dry run creates no key, and sends the password only to sshd.
     expect(existsSync(join(dir, 'id'))).toBe(false);
-    expect(server.commands.filter((command) => command.includes('printf'))).toEqual([]);
+    expect(server.commands.filter((command) => command.includes('mkdir -p .ssh'))).toEqual([]);
     const written = readdirSync(dir).map((name) => readFileSync(join(dir, name), 'utf8'));
     expect([...server.commands, ...written, io.out(), io.err()].join('\n')).not.toContain(password);
   });

@@ -178,8 +178,14 @@ export const hostAdvice = {
     ko: '해당 호스트에서 `systemctl restart hpcha-firewall`을 실행하십시오. 흔한 원인은 `/etc/nftables.conf`의 `flush ruleset`입니다.',
   },
   PortGuardMissing: {
-    en: 'Run `systemctl restart hpcha-port-guard` on the host. If that unit does not exist, run `hpcha-tui setup`.',
-    ko: '해당 호스트에서 `systemctl restart hpcha-port-guard`를 실행하십시오. 그 유닛이 없으면 `hpcha-tui setup`을 실행하십시오.',
+    check: {
+      en: 'Run `systemctl restart hpcha-port-guard` on the host.',
+      ko: '해당 호스트에서 `systemctl restart hpcha-port-guard`를 실행하십시오.',
+    },
+    remedy: {
+      en: 'If that unit does not exist, run `hpcha-tui setup`.',
+      ko: '그 유닛이 없으면 `hpcha-tui setup`을 실행하십시오.',
+    },
   },
   UserCheckFailed: {
     en: 'After the repair, this finding clears within 20 s. To repeat a check yourself, run `/usr/local/lib/hpcha/user-checks NAME` on that controller.',

@@ -15,8 +15,8 @@ export const slurmAdvice = {
     ko: '사용자에게는 "Unable to contact slurm controller" 오류가 발생합니다. 페일오버되지 않으면 다른 Slurm 진단 항목을 해결하고 컨트롤러의 `journalctl -u slurmctld`를 확인하십시오.',
   },
   SlurmManualFailover: {
-    en: 'Add a witness (`nodes.witness`) or a third controller. Until then, replace a failed controller with `hpcha-tui takeover-slurm`.',
-    ko: 'witness(`nodes.witness`)나 세 번째 컨트롤러를 추가하십시오. 그 전에는 장애가 난 컨트롤러를 `hpcha-tui takeover-slurm`으로 대체하십시오.',
+    en: 'For automatic failover, add a witness (`nodes.witness`) or a third controller.',
+    ko: '자동 페일오버가 필요하면 감시 노드(`nodes.witness`)나 세 번째 컨트롤러를 추가하십시오.',
   },
   SlurmTakeoverNeeded: {
     en: 'If that controller is rebooting, wait. If it is unreachable, power it off before the takeover. Running jobs continue.',

@@ -14,7 +14,7 @@ export const slurmMessages = defineMessages({
   },
   SlurmManualFailover: {
     en: 'Two controllers cannot form a majority, so only takeover-slurm moves slurmctld. A witness makes the failover automatic',
-    ko: '컨트롤러 두 대로는 과반수를 구성할 수 없어 slurmctld는 takeover-slurm으로만 옮겨집니다. witness를 추가하면 자동으로 페일오버됩니다',
+    ko: '컨트롤러 두 대로는 과반수를 구성할 수 없어 slurmctld는 takeover-slurm으로만 옮겨집니다. 감시 노드를 추가하면 자동으로 페일오버됩니다',
   },
   SlurmTakeoverNeeded: {
     en: 'slurmctld is not active on {controller}, and {standby} does not take over automatically. Unless {controller} is about to return, run takeover-slurm',

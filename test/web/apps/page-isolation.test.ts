@@ -20,7 +20,7 @@ it.each([
 
   expect(offers.map(({id}) => id)).toEqual([...apps.built_in, 'report'].filter((id) => !withheld.includes(id)));
   expect(broken.map(({file}) => file)).toEqual(withheld);
-  expect(withheldAppFindings(apps).map(({params}) => params)).toEqual(
-    withheld.length === 0 ? [] : [{apps: withheld.join(', ')}],
+  expect(withheldAppFindings(apps).map(({code, params}) => [code, params])).toEqual(
+    withheld.length === 0 ? [] : [['AppsNeedDomain', {apps: withheld.join(', ')}]],
   );
 });
