@@ -15,7 +15,9 @@ it('names the common cause first, and the end of the maintenance as its remedy',
 });
 
 it('reports no separate fault of the remaining controller', () => {
-  expect(headlines(judgement).filter(({where, level}) => where === 'server1' && level !== 'info')).toEqual([]);
+  // The scene was recorded before Galera used TLS.
+  const faults = headlines(judgement).filter(({level, code}) => level !== 'info' && code !== 'GaleraWithoutTls');
+  expect(faults.filter(({where}) => where === 'server1')).toEqual([]);
 });
 
 it('does not suggest more maintenance', () => {
