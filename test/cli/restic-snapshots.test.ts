@@ -88,6 +88,12 @@ describe('the plan of a restore', () => {
     expect(planText(plan, 'en')).toContain(partial);
   });
 
+  it('deletes the fetched snapshot with its secrets at the end, also after a failure', async () => {
+    const {stages, steps} = planFrom('latest', await listed(christmas));
+    expect(stages.at(-1)).toMatchObject({id: 'archive-clean', when: 'always'});
+    expect(steps.at(-1).operation.argv).toEqual(['rm', '-r', expect.stringMatching(/\/fetched$/)]);
+  });
+
   it('changes if a snapshot is taken after the confirmation, so that the Runner refuses it', async () => {
     const confirmed = planFrom('latest', await listed(christmas));
     expect(planHash(planFrom('latest', await listed(christmas, boxingDay)))).not.toBe(planHash(confirmed));

@@ -146,7 +146,7 @@ it('files, Redis and the demanding database are restored while a dead process ho
 
   await run('restore', '--path', file);
   await run('restore', '--service', 'redis');
-  await on(lab, 'server1', '/usr/local/lib/hpcha/backup restore-with-accounts fetched');
+  await on(lab, 'server1', `${archive} fetch latest && /usr/local/lib/hpcha/backup restore-with-accounts fetched`);
   expect(await on(lab, 'server3', `cat ${file}`)).toBe('thesis');
   expect(await describeDemandingData(lab, 'server3')).toEqual(before);
 });

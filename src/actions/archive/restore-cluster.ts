@@ -5,7 +5,7 @@ import type {ClusterConfig} from '../../config/schema.ts';
 import type {PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
-import {exitsZero, runAlways, shellProgram, verifyCommand} from '../command-operations.ts';
+import {runAlways, shellProgram, verifyCommand} from '../command-operations.ts';
 import {criticalFinding} from '../common-findings.ts';
 import {backupDirectory, backupNamePattern, backupScript} from '../mariadb/backup-files.ts';
 import {fetchedBackup} from '../mariadb/restore.ts';
@@ -15,7 +15,7 @@ import {step} from '../step.ts';
 import {snapshotTimeoutMs} from './backup.ts';
 import {archiveProgram, installArchiveTools, restoreMarker, snapshotHosts} from './deploy.ts';
 import {planRecovery, restoreStep} from './recovery.ts';
-import {type Context, readSnapshotId, snapshotName} from './restore.ts';
+import {type Context, deleteFetchedStep, readSnapshotId, snapshotName} from './restore.ts';
 import {planRestoreFromDump} from './restore-from-dump.ts';
 
 export function planClusterRestore(context: Context): PlanResult {
@@ -60,13 +60,9 @@ function requireFetched(on: HostName, from: string, config: ClusterConfig): Plan
   return stageFragment('restore-fetched', title, [{on, title, operation}]);
 }
 
-/** The fetched snapshot has the secrets unencrypted. A resumed recovery needs it, so the markers go first. */
+/** A resumed recovery needs the fetched snapshot, so the markers go first. */
 function cleanUp(hosts: readonly HostName[], config: ClusterConfig): PlanFragment {
   const {stages, steps} = removeProgressMarkers(hosts);
-  const deletions = steps.map(({stage, on}) => {
-    const path = `${backupDirectory(config, on)}/${fetchedBackup}`;
-    const operation = {kind: 'exec', argv: ['rm', '-r', path], unless: exitsZero(['test', '!', '-e', path])} as const;
-    return step({stage, on, title: t('delete the fetched snapshot'), operation});
-  });
+  const deletions = steps.map(({stage, on}) => step({...deleteFetchedStep(on, config), stage}));
   return {stages, steps: [...steps, ...deletions]};
 }

@@ -11,10 +11,11 @@ import type {ResticListing} from '../../core/restic-snapshot.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
-import {runAlways} from '../command-operations.ts';
+import {exitsZero, runAlways} from '../command-operations.ts';
 import {inputError} from '../input-validation.ts';
+import {backupDirectory} from '../mariadb/backup-files.ts';
 import {fetchedBackup, planRestore} from '../mariadb/restore.ts';
-import {inSequence, noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
+import {type HostStep, inSequence, noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {controllerSteps} from '../slurm/deploy-daemons.ts';
 import {firstController} from '../slurm/first-controller.ts';
 import {leaseCommand} from '../slurm/lease/command.ts';
@@ -133,6 +134,9 @@ export function planRestoreFromSnapshot(context: Context, database: string | und
         checkRepository(on),
         archiveStage('archive-fetch', t('fetch the snapshot'), 'fetch', snapshotId),
         restoreStages,
+        stageFragment('archive-clean', t('delete the fetched snapshot'), [deleteFetchedStep(on, config)], {
+          when: 'always',
+        }),
       ),
       mayLose:
         (path === undefined ? losses[service] : undefined) ??
@@ -142,6 +146,13 @@ export function planRestoreFromSnapshot(context: Context, database: string | und
       decidedBy: {from, what},
     },
   };
+}
+
+/** The fetched snapshot has the cluster's secrets unencrypted. */
+export function deleteFetchedStep(on: HostName, config: ClusterConfig): HostStep {
+  const path = `${backupDirectory(config, on)}/${fetchedBackup}`;
+  const operation = {kind: 'exec', argv: ['rm', '-r', path], unless: exitsZero(['test', '!', '-e', path])} as const;
+  return {on, title: t('delete the fetched snapshot'), operation};
 }
 
 function importState(on: HostName, config: ClusterConfig): PlanFragment {
