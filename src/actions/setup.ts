@@ -180,7 +180,7 @@ function stagesOf({phase, part}: Planned): readonly Stage[] {
  */
 function assignLanes(stages: readonly Stage[]): readonly Stage[] {
   const slurmFilesIndex = stages.findIndex(({id}) => id === 'slurm-ground');
-  // `mariadb-recovery` installs the same executable as `web-files`, so the two must not run concurrently.
+  // `mariadb-recovery` needs the executable, whose upload would hold up the lane of MariaDB.
   const isInFirstGroup = ({id, phase = 0}: Stage) =>
     (phase >= 1 && phase <= 3 && id !== 'mariadb-recovery') || id === 'web-files';
   const isInSecondGroup = (stage: Stage) =>

@@ -104,6 +104,15 @@ describe('the inspection', () => {
 });
 
 describe.skipIf(!asRoot)('the upload', () => {
+  it('happens once if two concurrent phases install the executable on one host', async () => {
+    const {local, path, content} = aProgram();
+    const host = realHost();
+    const context = contextOf(host, async () => ({path: local}));
+    await Promise.all([1, 2].map(() => programKind.apply({kind: 'program', path}, context, signal)));
+    expect(readFileSync(path).equals(content)).toBe(true);
+    expect(host.ran.filter(({argv}) => argv.includes('hpcha-program-unpack'))).toHaveLength(1);
+  });
+
   it('installs an identical executable owned by root and leaves no temporary files', async () => {
     const {local, path, content, digest} = aProgram();
     const host = realHost();

@@ -7,6 +7,9 @@ import {t} from '../../text/phrases.ts';
 import {digestCommand, digestTimeoutMs, fileDigest, sendProgram} from '../send-file.ts';
 import type {InspectContext, OperationKind} from './contract.ts';
 
+/** Concurrent phases install the same executable. Two uploads to one host would write into the same partial file. */
+const uploads = new Map<string, Promise<void>>();
+
 export const programKind: OperationKind<ProgramOperation> = {
   async inspect({path}, context, signal) {
     const wanted = await fileDigest(await localProgram(context));
@@ -20,7 +23,12 @@ export const programKind: OperationKind<ProgramOperation> = {
     const {writer, permit} = context;
     const local = await localProgram(context);
     context.progress(t('uploading the hpcha-tui executable (once per build)'));
-    await sendProgram(local, {writer, path, part: permit.runId}, permit, signal);
+    const key = `${writer.host} ${path}`;
+    const upload =
+      uploads.get(key) ??
+      sendProgram(local, {writer, path, part: permit.runId}, permit, signal).finally(() => uploads.delete(key));
+    uploads.set(key, upload);
+    await upload;
     return {saw: `sha256 ${(await fileDigest(local)).slice(0, 12)}`};
   },
 };
