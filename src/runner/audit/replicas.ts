@@ -136,7 +136,8 @@ type ReadOutput = (command: string, ...args: readonly string[]) => Promise<strin
 /** The output of a command is limited to 1 MiB, which is enough for two files. */
 async function readAllFiles(read: ReadOutput): Promise<string | null> {
   const newest = await read(`cat ${auditFile}.1 ${auditFile} 2>/dev/null; true`);
-  const paths = newest === null ? null : await read(programText('runner/list-audit-archives.sh'), 'hpcha-audit', auditFile);
+  const paths =
+    newest === null ? null : await read(programText('runner/list-audit-archives.sh'), 'hpcha-audit', auditFile);
   if (newest === null || paths === null) return null;
   const archives: string[] = [];
   for (const path of paths.match(/.+/g) ?? []) {

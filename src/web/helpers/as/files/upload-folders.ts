@@ -76,8 +76,8 @@ export async function writeInfo(folder: HeldFolder, id: string, info: UploadInfo
 }
 
 /**
- * Reads how many bytes are known to be durable. The file size is not reliable: Gluster's write-behind sends chunks in
- * parallel, so after a power failure later chunks can exist without earlier ones. Only synced data counts.
+ * Reads how many bytes are known to be durable. The file size is not reliable: a file system may write chunks in
+ * any order, so after a power failure later chunks can exist without earlier ones. Only synced data counts.
  */
 export async function readOffset(folder: HeldFolder, id: string): Promise<number> {
   const text = await readSmall(folder, offsetName(id));
