@@ -59,10 +59,11 @@ async function generatedSecrets(): Promise<readonly string[]> {
     .flatMap((line) => secretLines(Buffer.from(line, 'base64').toString().trim()));
 }
 
-/** The CA's certificate is stored with its key. Only the lines of the key are secret. */
+/** A CA's certificate is stored among the secrets, with or without its key. Only the lines of the key are secret. */
 function secretLines(secret: string): readonly string[] {
   const key = /-----BEGIN [A-Z ]*PRIVATE KEY-----\n([\s\S]+?)\n-----END/.exec(secret)?.[1];
-  return key === undefined ? [secret] : key.split('\n').filter((line) => line.length > 16);
+  if (key !== undefined) return key.split('\n').filter((line) => line.length > 16);
+  return secret.startsWith('-----BEGIN CERTIFICATE-----') ? [] : [secret];
 }
 
 async function mainPids(): Promise<Record<string, string>> {
