@@ -159,6 +159,9 @@ server.keepalive-count: 3
 client.tcp-user-timeout: 3
 network.ping-timeout: 3
 cluster.favorite-child-policy: none
+features.cache-invalidation: on
+features.cache-invalidation-timeout: 600
+performance.cache-invalidation: on
 cluster.self-heal-daemon: on
 cluster.heal-timeout: 60
 cluster.server-quorum-type: server

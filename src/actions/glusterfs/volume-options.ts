@@ -25,6 +25,11 @@ export function volumeOptions(config: ClusterConfig): readonly (readonly [string
     // one until this timeout, which is ten minutes by default.
     ['cluster.heal-timeout', '60'],
     ['cluster.favorite-child-policy', 'none'],
+    // A client remembers which bricks have a good copy, and a directory listing does not check that again. If another
+    // client cannot reach a brick, its writes would stay invisible. With these options the bricks notify the readers.
+    ['features.cache-invalidation', 'on'],
+    ['features.cache-invalidation-timeout', '600'],
+    ['performance.cache-invalidation', 'on'],
   ];
   return [
     ...(replica_count === 1 ? [] : replicated),
