@@ -45,7 +45,8 @@ read_bricks() {
 # A view is a read-only mount of one brick without replication. It shows that brick's version of every name, and the
 # inode numbers in it are derived from the GFIDs. So one controller can compare all bricks without logging in to them.
 open_views() {
-  local index id deadline=$((SECONDS + 30)) unmounted_ids=()
+  local index id deadline=$((SECONDS + 30)) unmounted_ids=() tls=off
+  [ ! -e /var/lib/glusterd/secure-access ] || tls=on
   [ ${#view_pids[@]} = 0 ] || return 0
   for index in "${!bricks[@]}"; do
     # A run that was killed may have left its view behind.
@@ -54,7 +55,7 @@ open_views() {
     unmounted_ids[index]=$(stat -c %d:%i "$work/view$index")
     printf '%s\n' 'volume brick' 'type protocol/client' "option remote-host ${bricks[index]%%:/*}" \
       "option remote-subvolume /${bricks[index]#*:/}" 'option transport-type socket' 'option ping-timeout 10' \
-      end-volume >"$work/view$index.vol"
+      'option client-bind-insecure off' "option transport.socket.ssl-enabled $tls" end-volume >"$work/view$index.vol"
     glusterfs --no-daemon --read-only --aux-gfid-mount --attribute-timeout=0 --entry-timeout=0 --log-level=ERROR \
       --log-file="$work/view$index.log" --volfile="$work/view$index.vol" "$work/view$index" 9>&- >&2 &
     view_pids+=($!)
@@ -350,6 +351,8 @@ check() {
   local stall_limit=${1:-300}
   request_scan
   if [ -e "$run/gluster-brick-held" ]; then write_report result=holding && return; fi
+  # If this pass fails, the report must not go on saying that the brick is held.
+  if grep -qsx result=holding "$report"; then write_report result=skipped; fi
   # A mount that is missing or has no quorum has findings of its own.
   if ! is_mounted || ! timeout -k 1 20 ls "$mount/.hpcha" >/dev/null 2>&1; then write_report result=skipped && return; fi
   answer_scan_requests

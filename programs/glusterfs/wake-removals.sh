@@ -18,8 +18,11 @@ brick_log=/var/log/glusterfs/bricks/$(printf %s "${brick#/}" | tr / -).log
 # conflicts with the volume's locks nor marks anything as pending. A negative client PID stands for an internal process,
 # whose locks do not queue behind the removal.
 start_view() {
+  local tls=off
+  [ ! -e /var/lib/glusterd/secure-access ] || tls=on
   printf '%s\n' 'volume hpcha-brick' 'type protocol/client' "option remote-host $host" \
-    "option remote-subvolume $brick" 'option transport-type socket' 'option ping-timeout 10' end-volume \
+    "option remote-subvolume $brick" 'option transport-type socket' 'option ping-timeout 10' \
+    'option client-bind-insecure off' "option transport.socket.ssl-enabled $tls" end-volume \
     'volume hpcha-wake' 'type cluster/replicate' 'option eager-lock off' 'option post-op-delay-secs 0' \
     'subvolumes hpcha-brick' end-volume >"$work/view.vol"
   glusterfs --no-daemon --aux-gfid-mount --client-pid=-100 --log-level=ERROR --log-file="$work/view.log" \
