@@ -55,5 +55,7 @@ it('an IST uses TLS', async () => {
 });
 
 it('an SST uses TLS', async () => {
-  expect(await rejoin('rm /var/lib/mysql/grastate.dat')).toMatch(/socat -u openssl-listen.*Proceeding with SST/s);
+  expect(await rejoin('rm /var/lib/mysql/grastate.dat')).toMatch(
+    /Using openssl based encryption.*Verifying peer certificate chain.*Proceeding with SST/s,
+  );
 });
