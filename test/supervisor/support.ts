@@ -87,11 +87,11 @@ export function memoryEtcd() {
       leases.add(`${++revision}`);
       return `${revision}`;
     },
-    renewLease: async (id) => leases.has(id),
+    // The holder of an expired lease stands for a dead host. It must not take the lease again in the background.
+    renewLease: async (id) => leases.has(id) || Promise.reject(new Error('timed out')),
     revokeLease: async (id) => revoke(id),
   };
   const expireLeases = () => [...leases].map(revoke);
-  onTestFinished(() => void expireLeases());
   return {etcd, faults, expireLeases};
 }
 
@@ -122,6 +122,8 @@ export async function threeHosts() {
 
 export async function beginTerm(host) {
   const lease = await HeldLease.acquire(linux, host.etcd, host.settings.host, 4);
+  // Its renewals would otherwise go on during other tests of this worker.
+  onTestFinished(() => lease.release());
   const prepared = await prepareState(linux, host.replicas, lease.inheritedHead, host.live, jobIdRangeOf(''));
   const saver = new StateSaver(linux, host.replicas, lease, host.live, prepared);
   await saver.beginTerm([]);
