@@ -74,7 +74,7 @@ const terminal = (answers: readonly string[]): FakeIo & {readonly questions: rea
 };
 
 describe('setup on a host that accepts no key yet', () => {
-  it('asks for the password until it is right, and shows what it would do', {timeout: 60_000}, async () => {
+  it('asks for the password until it is right, and shows what it would do', async () => {
     const {server, dir, run} = await site();
     const io = terminal(['wrong', password]);
     await run(io, '--dry-run');
