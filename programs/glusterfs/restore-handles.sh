@@ -52,5 +52,9 @@ result=0
 [ -d "$brick/.glusterfs" ] || exit 0
 while IFS= read -rd '' path; do
   restore_handle "$path"
-done < <(read_lists | grep -z '^/.' | grep -zvE '/\.\.(/|$)' | sort -zu)
+  # If no other brick could create the file, only its directory is pending. A file with a handle has two links.
+  while IFS= read -rd '' name; do
+    restore_handle "${path%/}/$name"
+  done < <(find "$brick$path" -mindepth 1 -maxdepth 1 ! -type d -links 1 -printf '%f\0' 2>/dev/null)
+done < <(read_lists | grep -z '^/' | grep -zvE '/\.\.(/|$)' | sort -zu)
 exit "$result"

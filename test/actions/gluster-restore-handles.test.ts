@@ -68,9 +68,18 @@ it('links a symbolic link itself, and not its target', () => {
 });
 
 it('leaves directories alone', () => {
-  fs.mkdirSync(onBrick('work'));
-  publish('/work', '/');
+  fs.mkdirSync(onBrick('work/inner'), {recursive: true});
+  publish('/work');
   expect(run()).toEqual(nothingDone);
+});
+
+it.each(['/work', '/'])('links the files in the listed directory %s, which only this brick may have', (directory) => {
+  const file = join(directory, 'created on a full disk');
+  fs.mkdirSync(onBrick('work'));
+  fs.writeFileSync(onBrick(file), '');
+  publish(directory);
+  expect(run().status).toBe(0);
+  expect(fs.lstatSync(handleOf(file)).ino).toBe(fs.lstatSync(onBrick(file)).ino);
 });
 
 it('never replaces an existing handle', () => {
