@@ -15,7 +15,8 @@ read_unsynced() {
     digest=$(cksum <"$file") || digest=unreadable
     echo "file ${file##*/} ${digest%% *}"
     case $file in
-      */log-*) tr -d '\0 ' <"$file" | sed 's/^/key /' && echo ;;
+      # An append that failed on a full volume may have left the start of its line.
+      */log-*) tr -d '\0 ' <"$file" | sed 's/\(.\)chaos-/\1\nchaos-/g' | sed 's/^/key /' && echo ;;
       *) [ "$digest" != "$(unsynced_content "${file##*/}" | cksum)" ] || echo "key ${file##*/}" ;;
     esac
   done
