@@ -17,10 +17,13 @@ if systemctl is-active --quiet glusterd.service; then systemctl stop glusterd.se
 
 mkdir -p "${flag%/*}"
 if [ "$wanted" = on ]; then
-  ln -sf "$directory/ca.crt" /etc/ssl/glusterfs.ca
-  ln -sf "$directory/host.crt" /etc/ssl/glusterfs.pem
-  ln -sf "$directory/host.key" /etc/ssl/glusterfs.key
-  sync /etc/ssl
+  # Debian's GlusterFS 9.2 and 11.1 look in the first directory, and its 10.3 in the second.
+  for place in /etc/ssl /usr/lib/ssl; do
+    ln -sf "$directory/ca.crt" "$place/glusterfs.ca"
+    ln -sf "$directory/host.crt" "$place/glusterfs.pem"
+    ln -sf "$directory/host.key" "$place/glusterfs.key"
+    sync "$place"
+  done
   touch "$flag"
 else
   rm "$flag"
