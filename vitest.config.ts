@@ -44,7 +44,7 @@ export default defineConfig({
             'test/screen/**',
             'test/long/**',
             'test/package/**',
-            'test/web-ui/browser/**',
+            'test/browser/chromium/**',
             'node_modules/**',
           ],
           // These limits only detect a hang. They must hold on a slow machine, because this project is never retried.
@@ -83,10 +83,10 @@ export default defineConfig({
         extends: true,
         test: {
           name: 'browser',
-          include: ['test/web-ui/browser/**/*.test.ts'],
+          include: ['test/browser/chromium/**/*.test.ts'],
           testTimeout: 60_000,
           hookTimeout: 120_000,
-          globalSetup: ['test/web-ui/browser/install-browser.ts'],
+          globalSetup: ['test/browser/chromium/install-browser.ts'],
         },
       },
       {

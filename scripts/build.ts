@@ -2,14 +2,14 @@
 // or React.
 
 import {rmSync} from 'node:fs';
-import {scripts} from '../src/launch/scripts.ts';
+import {scripts} from '../src/terminal/launch/scripts.ts';
 import {buildScript} from './build/build-script.ts';
 import {bundle} from './build/bundle.ts';
 
 // `status` runs from the script.
 await buildScript(scripts.program);
 const result = await bundle({
-  entry: 'src/launch/from-dist.ts',
+  entry: 'src/terminal/launch/from-dist.ts',
   name: 'hpcha-tui',
   outdir: 'dist',
   split: true,

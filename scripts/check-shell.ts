@@ -4,10 +4,10 @@ import {spawnSync} from 'node:child_process';
 import {globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {dirname, join} from 'node:path';
-import {maskContent} from '../src/core/secret.ts';
+import {maskContent} from '../src/base/core/secret.ts';
 import {filesOf} from '../test/actions/support/parts.ts';
 import {samplePlans} from '../test/actions/support/sample-plans.ts';
-import {debianProgram} from '../test/web-ui/browser/open-browser.ts';
+import {debianProgram} from '../test/browser/chromium/open-browser.ts';
 
 /** `mkdir -p -m` is meant to restrict only the last directory. dash supports `test -ef` and `test -nt`. */
 const accepted = 'SC2174,SC3013';

@@ -2,12 +2,12 @@
 
 import {mkdirSync, writeFileSync} from 'node:fs';
 import path from 'node:path';
-import type {Scope} from '../src/core/command.ts';
-import type {Language} from '../src/core/message.ts';
-import {type CommandEntry, commandTable, takesText} from '../src/keys/command-table.ts';
-import {keyName} from '../src/keys/key-press.ts';
-import {keyTextId} from '../src/keys/key-text.ts';
-import {uiText} from '../src/text/console.ts';
+import type {Scope} from '../src/base/core/command.ts';
+import type {Language} from '../src/base/core/message.ts';
+import {uiText} from '../src/base/text/console.ts';
+import {type CommandEntry, commandTable, takesText} from '../src/terminal/keys/command-table.ts';
+import {keyName} from '../src/terminal/keys/key-press.ts';
+import {keyTextId} from '../src/terminal/keys/key-text.ts';
 
 const docs = path.join(import.meta.dirname, '..', 'docs');
 

@@ -1,8 +1,8 @@
 // Generates docs/reference/metrics.md and the Grafana dashboard from the table of metrics.
 
 import {mkdirSync, writeFileSync} from 'node:fs';
-import {grafanaDashboard} from '../src/web/metrics/grafana-dashboard.ts';
-import {metricDocs, metricsPage} from '../src/web/metrics/metrics-page.ts';
+import {grafanaDashboard} from '../src/portal/metrics/grafana-dashboard.ts';
+import {metricDocs, metricsPage} from '../src/portal/metrics/metrics-page.ts';
 
 const root = new URL('..', import.meta.url);
 writeFileSync(new URL(metricsPage, root), metricDocs());

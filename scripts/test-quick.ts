@@ -14,7 +14,7 @@ const timesPath = 'node_modules/.cache/hpcha-test-times.json';
 const budgetSeconds = 60;
 const unknownSeconds = 1.5;
 
-const isPure = (file: string): boolean => !/^test\/(lab|screen|long|package|web-ui\/browser)\//.test(file);
+const isPure = (file: string): boolean => !/^test\/(lab|screen|long|package|browser\/chromium)\//.test(file);
 
 const changed = changedFiles();
 const tally: Tally = {passed: 0, failed: 0, failures: []};
@@ -27,8 +27,8 @@ if (modules.length > 0)
     ...modules,
   ]);
 await check(tally, 'types', 'types', 'tsc', ['--noEmit']);
-if (changed.some((path) => path.startsWith('web/')))
-  await check(tally, 'types', 'types of the pages', 'tsc', ['--noEmit', '-p', 'web']);
+if (changed.some((path) => path.startsWith('browser/')))
+  await check(tally, 'types', 'types of the pages', 'tsc', ['--noEmit', '-p', 'browser']);
 
 const times: Record<string, number> = existsSync(timesPath) ? JSON.parse(readFileSync(timesPath, 'utf8')) : {};
 let left = budgetSeconds;

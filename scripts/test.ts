@@ -166,7 +166,7 @@ async function browserProject(): Promise<void> {
   if (!isSelected('browser')) return;
   const isInstalled = ['/usr/bin/chromium', '/usr/bin/chromium-headless-shell'].every(existsSync);
   if (isInstalled || process.getuid?.() === 0) return project('browser', ['--maxWorkers=2']);
-  skipped.push({file: 'test/web-ui/browser', title: 'all tests, which need chromium and chromium-headless-shell'});
+  skipped.push({file: 'test/browser/chromium', title: 'all tests, which need chromium and chromium-headless-shell'});
 }
 
 /** tsc runs single-threaded, because each thread would compute the same types and double the CPU time. */
@@ -174,7 +174,7 @@ async function checks(labPackagesInstalled?: Promise<unknown>): Promise<void> {
   if (!isSelected('check')) return;
   await check(tally, 'lint', 'lint and format', 'biome', ['ci', '--colors=off', '--max-diagnostics=30']);
   await check(tally, 'types', 'types', 'tsc', ['--noEmit', '--singleThreaded']);
-  await check(tally, 'types', 'types of the pages', 'tsc', ['--noEmit', '--singleThreaded', '-p', 'web']);
+  await check(tally, 'types', 'types of the pages', 'tsc', ['--noEmit', '--singleThreaded', '-p', 'browser']);
   // This may install ShellCheck, and only one apt can run at a time.
   await labPackagesInstalled;
   await check(tally, 'shell', 'ShellCheck', 'node', ['scripts/check-shell.ts']);

@@ -6,10 +6,10 @@ import path from 'node:path';
 import {parseArgs} from 'node:util';
 import type {Page} from 'playwright-core';
 import {openLab} from '../src/lab/handle.ts';
+import type {Reads} from '../test/browser/chromium/open-browser.ts';
 import {untilGreen} from '../test/lab/support/cli.ts';
 import {openSite, signInOn} from '../test/lab/support/web-browser.ts';
 import {administrator, makeUnixAccount, type Person, person} from '../test/lab/support/web-people.ts';
-import type {Reads} from '../test/web-ui/browser/open-browser.ts';
 import {settledScreenshot} from './screenshot/settled-screenshot.ts';
 
 const {values} = parseArgs({

@@ -5,10 +5,10 @@ import {mkdirSync, writeFileSync} from 'node:fs';
 import path from 'node:path';
 import {parseArgs} from 'node:util';
 import type {Browser} from 'playwright-core';
-import {everyPage} from '../test/web-ui/browser/every-page.ts';
-import {chromiumPath, openBrowser, openPage, type Reads, signIn} from '../test/web-ui/browser/open-browser.ts';
-import type {Moment} from '../test/web-ui/browser/site/cluster.ts';
-import {openSite} from '../test/web-ui/browser/site/open-site.ts';
+import {everyPage} from '../test/browser/chromium/every-page.ts';
+import {chromiumPath, openBrowser, openPage, type Reads, signIn} from '../test/browser/chromium/open-browser.ts';
+import type {Moment} from '../test/browser/chromium/site/cluster.ts';
+import {openSite} from '../test/browser/chromium/site/open-site.ts';
 import {buildWeb} from './build/web.ts';
 import {settledScreenshot} from './screenshot/settled-screenshot.ts';
 

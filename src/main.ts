@@ -1,7 +1,7 @@
 // The entry point. It dispatches the arguments to one command, loads only what that command needs, and sets the exit
 // code.
 
-import {supervisorCommand} from './core/slurm-lease.ts';
+import {supervisorCommand} from './base/core/slurm-lease.ts';
 import {version} from './version.ts';
 
 const argv = process.argv.slice(2);
@@ -12,16 +12,18 @@ async function run(): Promise<number> {
     return 0;
   }
   // This module exits the process itself.
-  if (argv[0] === supervisorCommand) await import('./supervisor/main.ts');
-  const io = (await import('./cli/process-io.ts')).processIo();
-  const keptExit = argv.includes('--keep') ? await (await import('./cli/kept-status.ts')).askKeeper(argv, io) : null;
+  if (argv[0] === supervisorCommand) await import('./controller/supervisor/main.ts');
+  const io = (await import('./terminal/cli/process-io.ts')).processIo();
+  const keptExit = argv.includes('--keep')
+    ? await (await import('./terminal/cli/kept-status.ts')).askKeeper(argv, io)
+    : null;
   // systemd starts a helper for each connection.
   return (
     keptExit ??
-    (argv[0] === 'helper' ? await import('./cli/serve-helper.ts') : await import('./cli/program.ts')).runProgram(
-      argv,
-      io,
-    )
+    (argv[0] === 'helper'
+      ? await import('./terminal/cli/serve-helper.ts')
+      : await import('./terminal/cli/program.ts')
+    ).runProgram(argv, io)
   );
 }
 

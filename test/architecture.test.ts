@@ -5,8 +5,12 @@ import {join, relative, resolve} from 'node:path';
 import {parseAst} from 'rolldown/parseAst';
 import {describe, expect, it} from 'vitest';
 
+/** These directories only group others by the program that runs them. The rules are about the directories in them. */
+const groups = ['base', 'engine', 'terminal', 'controller'];
+const ungrouped = (path: string): string => path.replace(new RegExp(`^(${groups.join('|')})/`), '');
+
 const src = resolve(import.meta.dirname, '../src');
-const web = resolve(import.meta.dirname, '../web');
+const web = resolve(import.meta.dirname, '../browser');
 
 type Room = {
   /** Rooms that may be imported with their values. */
@@ -99,7 +103,7 @@ const rooms: Readonly<Record<string, Room>> = {
   bundle: {rooms: ['core', 'text'], packages: ['execa', 'zod']},
   operate: {rooms: ['bundle', 'core', 'text', 'config', 'transport', 'monitor', 'actions', 'runner'], packages: []},
   runner: {
-    rooms: ['bundle', 'core', 'text', 'transport', 'write-durably.ts'],
+    rooms: ['bundle', 'core', 'text', 'transport'],
     types: ['config'],
     packages: [
       'execa',
@@ -113,8 +117,8 @@ const rooms: Readonly<Record<string, Room>> = {
     ],
   },
   // The services that run slurmctld under the lease, on the controllers.
-  supervisor: {rooms: ['core', 'keep-heap-small.ts', 'write-durably.ts'], packages: ['execa']},
-  launch: {rooms: ['core', 'main.ts', 'write-durably.ts'], packages: []},
+  supervisor: {rooms: ['core'], packages: ['execa']},
+  launch: {rooms: ['core', 'main.ts'], packages: []},
   state: {rooms: ['core', 'text', 'incidents'], packages: []},
   keys: {rooms: ['core', 'text'], packages: [], noNode: ['*']},
   views: {
@@ -147,13 +151,23 @@ const rooms: Readonly<Record<string, Room>> = {
       'report',
       'lab',
       'launch',
-      'keep-heap-small.ts',
+
       'version.ts',
-      'write-durably.ts',
     ],
     packages: ['commander', 'zod', 'string-width', 'env-paths', 'diff'],
   },
-  web: {
+  system: {rooms: ['core'], types: ['text'], packages: ['execa', 'p-retry', 'undici', 'zod']},
+  bricks: {rooms: ['core', 'cluster'], packages: ['zod']},
+  peer: {rooms: ['core', 'text', 'config', 'transport', 'portal'], packages: ['zod']},
+  'galera-comparison': {
+    rooms: ['core', 'text', 'config', 'transport', 'cluster', 'probes', 'peer', 'galera-recovery'],
+    packages: ['zod', 'mysql2'],
+  },
+  'galera-recovery': {
+    rooms: ['core', 'text', 'config', 'transport', 'cluster', 'operate', 'runner', 'peer'],
+    packages: ['zod'],
+  },
+  portal: {
     rooms: [
       'core',
       'text',
@@ -166,13 +180,10 @@ const rooms: Readonly<Record<string, Room>> = {
       'monitor',
       'operate',
       'incidents',
-      'state',
-      'keys',
       'workload',
       'report',
-      'keep-heap-small.ts',
+
       'version.ts',
-      'write-durably.ts',
     ],
     packages: [
       'zod',
@@ -256,9 +267,11 @@ function resolved(
   | {readonly kind: 'room'; readonly path: string; readonly room: string}
   | {readonly kind: 'package'; readonly name: string} {
   if (!one.target.startsWith('.')) return {kind: 'package', name: one.target};
-  const path = relative(src, resolve(src, one.file, '..', one.target));
+  const path = ungrouped(relative(src, resolve(src, one.file, '..', one.target)));
   return {kind: 'room', path, room: path.split('/')[0] ?? ''};
 }
+
+const onControllers = ['portal', 'bricks', 'peer', 'galera-comparison', 'galera-recovery'];
 
 function complaint(room: string, rule: Room, one: Import): string | undefined {
   const target = resolved(one);
@@ -276,21 +289,23 @@ function complaint(room: string, rule: Room, one: Import): string | undefined {
     return rule.packages.includes(base) || rule.packages.includes(target.name) || one.typeOnly ? undefined : says;
   }
   if (target.room === room || rule.rooms.includes(target.room) || pureConfig.has(target.path)) return undefined;
+  if (target.room === 'system' && rule.noNode?.includes('*') !== true && !['core', 'actions'].includes(room))
+    return undefined;
   if (one.typeOnly && rule.types?.includes(target.room) === true) return undefined;
   // The console is the one thing that the command line loads by a dynamic import.
   if (
     room === 'cli' &&
     target.room === 'views' &&
-    (one.dynamic || one.file === 'cli/console.ts' || one.file.startsWith('cli/console/'))
+    (one.dynamic || one.file === 'terminal/cli/console.ts' || one.file.startsWith('terminal/cli/console/'))
   )
     return undefined;
   // The web services are loaded only by the commands that serve (docs/development/web-services.md).
-  if (room === 'cli' && target.room === 'web' && (one.dynamic || one.typeOnly)) return undefined;
+  if (room === 'cli' && onControllers.includes(target.room) && (one.dynamic || one.typeOnly)) return undefined;
   return says;
 }
 
 /**
- * What the pages in the browser (`web/`) may take from the program: pure parts of core, text and report, so that a finding is told in the very
+ * What the pages in the browser (`browser/`) may take from the program: pure parts of core, text and report, so that a finding is told in the very
  * same words as in the terminal, and types of the services.
  */
 const browserPackages = [
@@ -316,12 +331,12 @@ const browserPackages = [
 ];
 
 function browserComplaint(one: Import): string | undefined {
-  const says = `web/${relative(web, resolve(src, one.file))} imports ${one.target}`;
+  const says = `browser/${relative(web, resolve(src, one.file))} imports ${one.target}`;
   if (!one.target.startsWith('.')) return browserPackages.includes(one.target) ? undefined : says;
   const path = resolve(src, one.file, '..', one.target);
   if (path.startsWith(`${web}/`)) return undefined;
-  const room = relative(src, path).split('/')[0] ?? '';
-  if (room === 'web') return one.typeOnly ? undefined : says;
+  const room = ungrouped(relative(src, path)).split('/')[0] ?? '';
+  if (room === 'portal') return one.typeOnly ? undefined : says;
   if (!['core', 'text', 'report'].includes(room)) return says;
   return one.typeOnly || reachesOnlyPure(path) ? undefined : `${says}, which needs node or zod`;
 }
@@ -373,7 +388,7 @@ describe('the layout', () => {
   });
 
   for (const [room, rule] of Object.entries(rooms)) {
-    const files = sources(join(src, room));
+    const files = sources(src).filter((path) => ungrouped(relative(src, path)).startsWith(`${room}/`));
 
     it(`${room} imports only what it may`, () => {
       const complaints = files.flatMap(importsOf).flatMap((one) => complaint(room, rule, one) ?? []);
@@ -394,13 +409,12 @@ describe('the layout', () => {
     const known = new Set([
       ...Object.keys(rooms),
       'assets.ts',
-      'keep-heap-small.ts',
+
       'main.ts',
       'version.ts',
-      'write-durably.ts',
-      'web',
     ]);
-    expect(readdirSync(src).filter((name) => !known.has(name))).toEqual([]);
+    const found = readdirSync(src).flatMap((name) => (groups.includes(name) ? readdirSync(join(src, name)) : [name]));
+    expect(found.filter((name) => !known.has(name))).toEqual([]);
   });
 
   it.each([
@@ -422,7 +436,7 @@ describe('the layout', () => {
       /readUInt32BE/,
       [
         'transport/peer-protocol.ts',
-        'web/helpers/as/wire.ts',
+        'portal/helpers/user/wire.ts',
         'transport/known-hosts.ts',
         'supervisor/state/job-state.ts',
         'supervisor/state/accounting-index.ts',
@@ -434,7 +448,9 @@ describe('the layout', () => {
     const elsewhere = sources(src)
       .map((path) => relative(src, path))
       .filter(
-        (path) => !homes.some((home) => path.startsWith(home)) && pattern.test(readFileSync(join(src, path), 'utf8')),
+        (path) =>
+          !homes.some((home) => ungrouped(path).startsWith(home)) &&
+          pattern.test(readFileSync(join(src, path), 'utf8')),
       );
     expect(elsewhere).toEqual([]);
   });
@@ -448,7 +464,7 @@ describe('the layout', () => {
         .map(() => file),
     );
     // Both are printed for the operator's own shell, never sent.
-    expect([...new Set(inline)].sort()).toEqual(['cli/completion.ts', 'cli/old-lines/aliases.ts']);
+    expect([...new Set(inline)].sort()).toEqual(['terminal/cli/completion.ts', 'terminal/cli/old-lines/aliases.ts']);
   });
 
   it('has no circle of imports', () => {
@@ -471,7 +487,7 @@ describe('the layout', () => {
     const makers = sources(src)
       .filter((path) => /new Permit\(/.test(readFileSync(path, 'utf8')))
       .map((path) => relative(src, path));
-    expect(makers).toEqual(['runner/permit.ts']);
+    expect(makers).toEqual(['engine/runner/permit.ts']);
   });
 
   it('has no file named after a drawer', () => {
@@ -489,7 +505,7 @@ describe('the layout', () => {
   });
 });
 
-/** First folder below web/; undefined outside of it. */
+/** First folder below browser/; undefined outside of it. */
 function appOf(path: string): string | undefined {
   return path.startsWith(`${web}/`) ? relative(web, path).split('/')[0] : undefined;
 }
@@ -537,7 +553,11 @@ describe('what the sources say of documents', () => {
       name.endsWith('.md'),
     );
     const gone = pages.flatMap((page) =>
-      [...readFileSync(join(root, 'docs', page), 'utf8').matchAll(/`((?:src|web|test|templates|scripts)\/[\w./-]+)`/g)]
+      [
+        ...readFileSync(join(root, 'docs', page), 'utf8').matchAll(
+          /`((?:src|browser|test|templates|scripts)\/[\w./-]+)`/g,
+        ),
+      ]
         .filter(([, path = '']) => !existsSync(join(root, path)))
         .map(([, path]) => `docs/${page}: ${path}`),
     );

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {toSlurmMemory, toSlurmTime} from '../src/core/slurm-units.ts';
+import {toSlurmMemory, toSlurmTime} from '../src/base/core/slurm-units.ts';
 
 const few = {seed: 18, numRuns: 200};
 

@@ -2,7 +2,7 @@
 # session and a login shell for every command would cost more than most commands do. It is written in Perl because
 # perl-base is an essential package on Debian and Ubuntu. This text follows builtins.pl. usage: OUTPUT-LIMIT-BYTES
 #
-# Requests on stdin (src/transport/agent-protocol.ts):
+# Requests on stdin (src/engine/transport/agent-protocol.ts):
 #   ID SECONDS LENGTH...\n  followed by the arguments, which have these lengths: run a command with this timeout
 #   ID k\n                  kill that command
 # Frames on stdout:

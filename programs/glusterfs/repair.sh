@@ -314,7 +314,7 @@ report_counts() {
     "uncompared=$([ -e "$state/comparison-failed" ] && echo 1 || echo 0)"
 }
 
-# The weekly comparison writes these lists (src/core/brick-comparison.ts).
+# The weekly comparison writes these lists (src/base/core/brick-comparison.ts).
 count_paths() { if [ -e "$1" ]; then tr -cd '\0' <"$1" | wc -c; else echo 0; fi; }
 
 # Lists what is left, each with the command that helps.

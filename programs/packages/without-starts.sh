@@ -1,4 +1,4 @@
-# Runs install.sh so that no package starts or enables a service (see src/runner/operations/install-script.ts).
+# Runs install.sh so that no package starts or enables a service (see src/engine/runner/operations/install-script.ts).
 set -eu
 mkdir -p /run/hpcha
 policy=/run/hpcha/policy-rc.d

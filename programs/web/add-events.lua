@@ -1,4 +1,4 @@
--- Adds events to the stream, if the caller holds its lease. Called by src/web/realtime/event-store.ts.
+-- Adds events to the stream, if the caller holds its lease. Called by src/portal/realtime/event-store.ts.
 
 if redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end
 redis.call('PEXPIRE', KEYS[1], ARGV[2])

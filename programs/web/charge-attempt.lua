@@ -1,5 +1,5 @@
 -- Counts a sign-in attempt and doubles the delay for the next. Returns the remaining delay if the attempt is too early,
--- or else 0. Called by src/web/auth/attempts.ts.
+-- or else 0. Called by src/portal/auth/attempts.ts.
 local countField, untilField = ARGV[1] .. ':count', ARGV[1] .. ':until'
 local kept = redis.call('HMGET', KEYS[1], countField, untilField)
 local now, free = tonumber(ARGV[2]), tonumber(ARGV[3])

@@ -100,7 +100,7 @@ def run_pam(name, password, address):
 
 
 def regular_account(name):
-    """The rules are those of the helper that runs jobs (src/web/helpers/as/unix-account.ts)."""
+    """The rules are those of the helper that runs jobs (src/portal/helpers/user/unix-account.ts)."""
     try:
         account = pwd.getpwnam(name)
     except KeyError:

@@ -4,17 +4,17 @@
 // the file HPCHA_SOAK_COUNT.
 
 import {writeFileSync} from 'node:fs';
-import {startFlightRecorder} from '../../src/cli/console/flight-recorder.ts';
-import {runConsole} from '../../src/cli/console/run-console.ts';
-import {chooseScreen} from '../../src/cli/console/terminal.ts';
-import {readRecording} from '../../src/cli/read-recording.ts';
-import {replayDeps} from '../../src/cli/replay/replay-session.ts';
-import {loadConfig} from '../../src/config/load.ts';
-import type {Reading} from '../../src/core/reading.ts';
-import {emptySnapshot, type PerHostProbe, type Snapshot} from '../../src/core/snapshot.ts';
-import {judge} from '../../src/monitor/judge.ts';
-import {type PollTask, startPoller} from '../../src/monitor/poller.ts';
-import type {ConsoleDeps} from '../../src/state/console-deps.ts';
+import type {Reading} from '../../src/base/core/reading.ts';
+import {emptySnapshot, type PerHostProbe, type Snapshot} from '../../src/base/core/snapshot.ts';
+import {loadConfig} from '../../src/engine/config/load.ts';
+import {judge} from '../../src/engine/monitor/judge.ts';
+import {type PollTask, startPoller} from '../../src/engine/monitor/poller.ts';
+import {startFlightRecorder} from '../../src/terminal/cli/console/flight-recorder.ts';
+import {runConsole} from '../../src/terminal/cli/console/run-console.ts';
+import {chooseScreen} from '../../src/terminal/cli/console/terminal.ts';
+import {readRecording} from '../../src/terminal/cli/read-recording.ts';
+import {replayDeps} from '../../src/terminal/cli/replay/replay-session.ts';
+import type {ConsoleDeps} from '../../src/terminal/state/console-deps.ts';
 
 const setting = (name: string): string => {
   const value = process.env[name];

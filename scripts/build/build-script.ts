@@ -1,10 +1,10 @@
-// Bundles a program into one script for src/launch.
+// Bundles a program into one script for src/terminal/launch.
 
 import {createHash} from 'node:crypto';
 import {readFileSync, renameSync, writeFileSync} from 'node:fs';
 import path from 'node:path';
-import {partsDirectory} from '../../src/launch/program-script.ts';
-import type {BundledScript} from '../../src/launch/scripts.ts';
+import {partsDirectory} from '../../src/terminal/launch/program-script.ts';
+import type {BundledScript} from '../../src/terminal/launch/scripts.ts';
 import {asciiOnly} from './ascii-only.ts';
 import {bundle, projectRoot} from './bundle.ts';
 

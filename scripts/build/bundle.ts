@@ -25,7 +25,7 @@ export type BundleOptions = {
   readonly split: boolean;
   /** Removes whitespace and comments. Names are kept, because the program prints some and stack traces need them. */
   readonly compact?: boolean;
-  /** Wraps the one file in a function for `runScript` (src/launch/program-script.ts). */
+  /** Wraps the one file in a function for `runScript` (src/terminal/launch/program-script.ts). */
   readonly asScript?: boolean;
   /** Leaves Ink unpatched, for the baseline of the bench. */
   readonly plainInk?: boolean;

@@ -12,7 +12,7 @@ export const frontEnds = ['dashboard', 'monitoring', 'admin'] as const;
 const bases = {dashboard: '/', monitoring: '/monitoring/', admin: '/admin/'} as const;
 const outdir = path.join(projectRoot, 'dist/web');
 /** The inputs of the build, in addition to the files under src that the pages import. */
-const sources = ['web', 'package-lock.json', 'scripts/build/web.ts'];
+const sources = ['browser', 'package-lock.json', 'scripts/build/web.ts'];
 
 /** Returns `fresh` if dist/web was already built from the current sources. */
 export async function buildWeb(): Promise<'built' | 'fresh'> {
@@ -49,12 +49,12 @@ async function buildOne(name: (typeof frontEnds)[number], imported: Set<string>)
   const into = path.join(outdir, name);
   await build({
     configFile: false,
-    root: path.join(projectRoot, 'web'),
+    root: path.join(projectRoot, 'browser'),
     base: bases[name],
     publicDir: false,
     logLevel: 'warn',
     plugins: [react(), entryPointPlugin(name), recordImportsPlugin(imported)],
-    // The server replaces this with a new nonce in every response (src/web/pages/register-pages.ts).
+    // The server replaces this with a new nonce in every response (src/portal/pages/register-pages.ts).
     html: {cspNonce: '__HPCHA_NONCE__'},
     build: {
       outDir: into,

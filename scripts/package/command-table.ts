@@ -1,8 +1,8 @@
 // Produces the man page and the completion scripts of the packages from the command definitions.
 
 import type {Command} from 'commander';
-import type {CliIo} from '../../src/cli/io.ts';
-import {buildProgram, runProgram} from '../../src/cli/program.ts';
+import type {CliIo} from '../../src/terminal/cli/io.ts';
+import {buildProgram, runProgram} from '../../src/terminal/cli/program.ts';
 import {manPage} from './man-page.ts';
 
 /** All commands, for reading their definitions. */

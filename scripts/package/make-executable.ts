@@ -3,9 +3,9 @@
 import {spawnSync} from 'node:child_process';
 import {chmodSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync} from 'node:fs';
 import path from 'node:path';
-import {codeCacheAssetOf, compileScript, partsDirectory} from '../../src/launch/program-script.ts';
-import {toAsset} from '../../src/launch/script-asset.ts';
-import {type BundledScript, scripts} from '../../src/launch/scripts.ts';
+import {codeCacheAssetOf, compileScript, partsDirectory} from '../../src/terminal/launch/program-script.ts';
+import {toAsset} from '../../src/terminal/launch/script-asset.ts';
+import {type BundledScript, scripts} from '../../src/terminal/launch/scripts.ts';
 import {withoutLibatomic} from '../build/without-libatomic.ts';
 import {withoutSymbols} from '../build/without-symbols.ts';
 
@@ -55,7 +55,7 @@ function build(dist: string, work: string, output: string): void {
       execArgvExtension: 'none',
       assets: {
         ...Object.fromEntries(Object.values(scripts).flatMap((script) => scriptAssets(dist, work, script))),
-        // The pages of the web services (src/web/pages/register-pages.ts).
+        // The pages of the web services (src/portal/pages/register-pages.ts).
         ...Object.fromEntries(pageFiles(pages).map((file) => [`web/${path.relative(pages, file)}`, file])),
       },
     }),
@@ -96,7 +96,7 @@ function pageFiles(pages: string): readonly string[] {
     .sort();
 }
 
-// src/cli/own-program.ts runs `node make.mjs DESTINATION` in an installed package, and shows its stderr on failure.
+// src/terminal/cli/own-program.ts runs `node make.mjs DESTINATION` in an installed package, and shows its stderr on failure.
 if (import.meta.main) {
   try {
     const [destination] = process.argv.slice(2);

@@ -1,14 +1,14 @@
 // The man page hpcha-tui(1), made from the same texts as `--help`.
 
 import type {Command} from 'commander';
+import {exitCodeHelp} from '../../src/base/text/help/layout.ts';
 import {
   commandPage,
   commandSections,
   globalOptions,
   type HelpEntry,
   withSubcommands,
-} from '../../src/cli/help/command-page.ts';
-import {exitCodeHelp} from '../../src/text/help/layout.ts';
+} from '../../src/terminal/cli/help/command-page.ts';
 import {version} from '../../src/version.ts';
 
 /** Returns man(7) source for the program that `buildProgram` made. */

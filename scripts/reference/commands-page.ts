@@ -1,6 +1,7 @@
 // docs/reference/commands.md: every public command, from the same texts as `--help`.
 
 import type {Command} from 'commander';
+import {exitCodeHelp} from '../../src/base/text/help/layout.ts';
 import {
   commandPage,
   commandSections,
@@ -8,8 +9,7 @@ import {
   type HelpEntry,
   isGroup,
   withSubcommands,
-} from '../../src/cli/help/command-page.ts';
-import {exitCodeHelp} from '../../src/text/help/layout.ts';
+} from '../../src/terminal/cli/help/command-page.ts';
 import {commandTable} from '../package/command-table.ts';
 import {code, page, prose, table} from './markdown.ts';
 

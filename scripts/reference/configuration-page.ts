@@ -1,6 +1,6 @@
 // docs/reference/configuration.md: every configuration key, from the JSON Schema that `config schema` prints.
 
-import {alternatives, jsonSchema, property} from '../../src/config/known-keys.ts';
+import {alternatives, jsonSchema, property} from '../../src/engine/config/known-keys.ts';
 import {code, page, prose, table} from './markdown.ts';
 
 export type ConfigurationKey = {

@@ -11,12 +11,12 @@ import {
   portSources,
 } from '../../src/actions/host/service-ports.ts';
 import {templateText} from '../../src/assets.ts';
-import {reviewConfig} from '../../src/config/load.ts';
-import type {ClusterConfig} from '../../src/config/schema.ts';
-import {recoveryPeerPort} from '../../src/core/galera-recovery.ts';
-import {leasePorts} from '../../src/core/slurm-lease.ts';
-import {webServices} from '../../src/core/web/services.ts';
-import {peerPort} from '../../src/transport/peer-protocol.ts';
+import {recoveryPeerPort} from '../../src/base/core/galera-recovery.ts';
+import {leasePorts} from '../../src/base/core/slurm-lease.ts';
+import {webServices} from '../../src/base/core/web/services.ts';
+import {reviewConfig} from '../../src/engine/config/load.ts';
+import type {ClusterConfig} from '../../src/engine/config/schema.ts';
+import {peerPort} from '../../src/engine/transport/peer-protocol.ts';
 import {page, table} from './markdown.ts';
 
 type PortUse = readonly [service: string, hosts: string];

@@ -1,23 +1,26 @@
 // Divides the product's files into areas, so that a long shard can declare what it covers (scripts/test/coverage.ts).
 
-/** The first pattern that matches a path decides. Every file of the product must match one. */
+/**
+ * The first pattern that matches a path decides. Every file of the product must match one. The paths are written
+ * without the directories that only group others, so `src/core` stands for `src/base/core`.
+ */
 const patterns = {
   /** Labs show nothing about these files that `npm test` does not. */
   withoutLab: /^(src\/(text|launch|keys)\/|src\/cli\/(help|replay)\/|src\/[^/]+$|bin\/)/,
   supervisor: /^src\/(supervisor\/|(core|cluster)\/slurm-lease)/,
   slurm: /^(src\/(actions|probes)|templates|programs)\/slurm\/|^src\/(workload\/|(cluster|config)\/slurm)/,
   galera:
-    /^(src\/(actions|probes)|templates|programs)\/mariadb\/|^src\/(cluster|core|monitor|web\/helpers)\/.*(galera|mariadb)/,
+    /^(src\/(actions|probes)|templates|programs)\/mariadb\/|^src\/(galera-|(cluster|core|monitor)\/.*(galera|mariadb))/,
   volume:
-    /^(src\/(actions|probes)|templates|programs)\/glusterfs\/|^src\/(cluster|core|config|web\/helpers)\/.*(gluster|brick)/,
+    /^(src\/(actions|probes)|templates|programs)\/glusterfs\/|^src\/(bricks\/|(cluster|core|config)\/.*(gluster|brick))/,
   redis: /^(src\/(actions|probes)|templates|programs)\/redis\/|^src\/(cluster|core)\/.*redis/,
   vip: /^(src\/(actions|probes)|templates|programs)\/keepalived\/|^src\/cluster\/keepalived/,
   siteStorage: /^(src\/actions|templates|programs)\/storage\//,
-  pages: /^(web|src\/web\/pages)\//,
-  apps: /^(src\/web|programs)\/apps\//,
-  signIn: /^src\/web\/(auth|session)\//,
-  alerts: /^src\/web\/alerts\//,
-  portal: /^(src|src\/(actions|probes)|templates|programs)\/web\//,
+  pages: /^(browser|src\/portal\/pages)\//,
+  apps: /^(src\/portal|programs)\/apps\//,
+  signIn: /^src\/portal\/(auth|session)\//,
+  alerts: /^src\/portal\/alerts\//,
+  portal: /^src\/portal\/|^(src\/(actions|probes)|templates|programs)\/web\//,
   health: /^(src\/actions|templates|programs)\/health\/|^src\/monitor\/user-checks\//,
   backup: /^(src\/actions\/archive|(templates|programs)\/backup)\//,
   members: /^(src\/actions|programs)\/members\/|^src\/cli\/node/,
@@ -35,7 +38,7 @@ const patterns = {
   diagnosis: /^(src\/(probes|monitor|incidents|cluster|doctor)|programs\/doctor)\//,
   chaos: /^(src|programs)\/lab\/chaos/,
   lab: /^(src|programs)\/lab\//,
-  runner: /^(src\/(runner|transport|operate)|programs\/(runner|transport|agent|lock))\//,
+  runner: /^(src\/(runner|transport|operate|peer|system)|programs\/(runner|transport|agent|lock))\//,
   setup: /^(src\/(actions|config|core|cli)|templates\/config|compat)\//,
 } satisfies Record<string, RegExp>;
 
@@ -46,5 +49,6 @@ export const areas: readonly Area[] = Object.keys(patterns).filter(isArea);
 
 /** Returns undefined for a file that is no part of the product, such as a page of the manual. */
 export function areaOf(path: string): Area | undefined {
-  return areas.find((area) => patterns[area].test(path));
+  const ungrouped = path.replace(/^src\/(base|engine|terminal|controller)\//, 'src/');
+  return areas.find((area) => patterns[area].test(ungrouped));
 }

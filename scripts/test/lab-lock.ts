@@ -2,7 +2,7 @@
 
 import {once} from 'node:events';
 import {createServer} from 'node:net';
-import {systemCode} from '../../src/core/system-code.ts';
+import {systemCode} from '../../src/base/core/system-code.ts';
 
 /**
  * Returns false if another process holds the lock. It is an abstract Unix socket, so the kernel releases it when this

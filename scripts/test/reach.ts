@@ -3,7 +3,7 @@
 import {readdirSync, readFileSync, statSync} from 'node:fs';
 import {dirname, join, relative, resolve} from 'node:path';
 
-const sourceDirectories = ['src', 'web', 'test', 'scripts'];
+const sourceDirectories = ['src', 'browser', 'test', 'scripts'];
 
 export type Reached = {readonly file: string; readonly steps: number};
 

@@ -1,10 +1,10 @@
 // Plans `acknowledge`, which records that an operator has reviewed a failed run. This unblocks its class of operations.
 
-import type {ActionInput} from '../core/action-form.ts';
-import {asFinding, type FindingCode, type FindingParams} from '../core/finding.ts';
-import {endedUnsuccessfully, isAcknowledgedOrUndone} from '../core/past-operation.ts';
-import type {PlanResult} from '../core/plan.ts';
-import {phraseOf, t} from '../text/phrases.ts';
+import type {ActionInput} from '../base/core/action-form.ts';
+import {asFinding, type FindingCode, type FindingParams} from '../base/core/finding.ts';
+import {endedUnsuccessfully, isAcknowledgedOrUndone} from '../base/core/past-operation.ts';
+import type {PlanResult} from '../base/core/plan.ts';
+import {phraseOf, t} from '../base/text/phrases.ts';
 import type {ActionContext} from './action.ts';
 
 export const acknowledgeNeeds = ['reach'] as const;

@@ -1,10 +1,10 @@
 // An action is a pure function from a snapshot, the configuration and an input to a plan or a refusal.
 
-import type {ClusterConfig} from '../config/schema.ts';
-import type {PastOperation} from '../core/past-operation.ts';
-import type {PlanResult} from '../core/plan.ts';
-import type {RunProgress} from '../core/run-progress.ts';
-import type {ProbeId, Snapshot} from '../core/snapshot.ts';
+import type {PastOperation} from '../base/core/past-operation.ts';
+import type {PlanResult} from '../base/core/plan.ts';
+import type {RunProgress} from '../base/core/run-progress.ts';
+import type {ProbeId, Snapshot} from '../base/core/snapshot.ts';
+import type {ClusterConfig} from '../engine/config/schema.ts';
 
 export type ActionContext<Input> = {
   readonly snapshot: Snapshot;

@@ -1,11 +1,11 @@
 // Plans `align-primary`, which moves the VIP and the active slurmctld to the same controller
 // (docs/development/services.md#slurm-takeover).
 
-import {joinTexts} from '../core/message.ts';
-import type {Plan, PlanResult} from '../core/plan.ts';
-import type {HostName} from '../core/service.ts';
-import type {ProbeId} from '../core/snapshot.ts';
-import {t} from '../text/phrases.ts';
+import {joinTexts} from '../base/core/message.ts';
+import type {Plan, PlanResult} from '../base/core/plan.ts';
+import type {HostName} from '../base/core/service.ts';
+import type {ProbeId} from '../base/core/snapshot.ts';
+import {t} from '../base/text/phrases.ts';
 import type {ActionContext} from './action.ts';
 import {vipView} from './keepalived/candidates.ts';
 import {failoverNeeds, planFailover} from './keepalived/failover-vip.ts';

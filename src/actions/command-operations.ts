@@ -1,9 +1,9 @@
 // Builds operations that run a command or one of the shell programs in programs/.
 
 import {programText} from '../assets.ts';
-import type {Argv} from '../core/argv.ts';
-import {script} from '../core/argv.ts';
-import type {ExecOperation, Operation} from '../core/operation.ts';
+import type {Argv} from '../base/core/argv.ts';
+import {script} from '../base/core/argv.ts';
+import type {ExecOperation, Operation} from '../base/core/operation.ts';
 import type {StepSpec} from './step.ts';
 import {check} from './step.ts';
 

@@ -1,9 +1,9 @@
 // Builds findings that several actions use in refusals and plan notes.
 
-import {asFinding, type Finding, type FindingCode, type FindingParams} from '../core/finding.ts';
-import type {Reading} from '../core/reading.ts';
-import type {ServiceId} from '../core/service.ts';
-import type {Snapshot} from '../core/snapshot.ts';
+import {asFinding, type Finding, type FindingCode, type FindingParams} from '../base/core/finding.ts';
+import type {Reading} from '../base/core/reading.ts';
+import type {ServiceId} from '../base/core/service.ts';
+import type {Snapshot} from '../base/core/snapshot.ts';
 
 export function criticalFinding<Code extends FindingCode>(
   code: Code,

@@ -1,14 +1,14 @@
 // Plans `start --degraded`, which starts the stopped services while a minority of the controllers is down. It writes no
 // configuration, because the missing controllers would return with a different one.
 
-import {galeraEvidence, isPrimary} from '../cluster/galera-bootstrap/evidence.ts';
-import {isInMaintenance} from '../cluster/keepalived.ts';
-import {presenceFromPeers} from '../cluster/presence.ts';
-import type {Observed} from '../cluster/service-hosts.ts';
-import type {Finding} from '../core/finding.ts';
-import type {PlanResult} from '../core/plan.ts';
-import {type HostName, type ManagedService, majorityOf} from '../core/service.ts';
-import {t} from '../text/phrases.ts';
+import type {Finding} from '../base/core/finding.ts';
+import type {PlanResult} from '../base/core/plan.ts';
+import {type HostName, type ManagedService, majorityOf} from '../base/core/service.ts';
+import {t} from '../base/text/phrases.ts';
+import {galeraEvidence, isPrimary} from '../engine/cluster/galera-bootstrap/evidence.ts';
+import {isInMaintenance} from '../engine/cluster/keepalived.ts';
+import {presenceFromPeers} from '../engine/cluster/presence.ts';
+import type {Observed} from '../engine/cluster/service-hosts.ts';
 import {hostnames} from './hostnames.ts';
 import {inSequence, noStages} from './plan-fragment.ts';
 import {surveyOf} from './platform.ts';

@@ -1,12 +1,12 @@
 // Predicts what happens to each service when one controller stops. `can-stop` prints the result, and `maintenance on`
 // refuses on a critical one.
 
-import type {ClusterConfig} from '../config/schema.ts';
-import {asFinding, type Finding} from '../core/finding.ts';
-import type {HostName} from '../core/service.ts';
-import {managedServices} from '../core/service.ts';
-import {readingOf, type Snapshot} from '../core/snapshot.ts';
-import {t} from '../text/phrases.ts';
+import {asFinding, type Finding} from '../base/core/finding.ts';
+import type {HostName} from '../base/core/service.ts';
+import {managedServices} from '../base/core/service.ts';
+import {readingOf, type Snapshot} from '../base/core/snapshot.ts';
+import {t} from '../base/text/phrases.ts';
+import type {ClusterConfig} from '../engine/config/schema.ts';
 import type {DrainKind, MakeFinding} from './drain.ts';
 import {operatedServices} from './services.ts';
 

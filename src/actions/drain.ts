@@ -1,11 +1,11 @@
 // The interface through which each service describes how a controller leaves it for maintenance, and how it returns.
 
-import type {ClusterConfig, ControllerConfig} from '../config/schema.ts';
-import type {Finding, FindingArgs, FindingCode} from '../core/finding.ts';
-import type {FindingLevel} from '../core/level.ts';
-import type {Stage, Step} from '../core/plan.ts';
-import type {HostName, ServiceId} from '../core/service.ts';
-import type {Snapshot} from '../core/snapshot.ts';
+import type {Finding, FindingArgs, FindingCode} from '../base/core/finding.ts';
+import type {FindingLevel} from '../base/core/level.ts';
+import type {Stage, Step} from '../base/core/plan.ts';
+import type {HostName, ServiceId} from '../base/core/service.ts';
+import type {Snapshot} from '../base/core/snapshot.ts';
+import type {ClusterConfig, ControllerConfig} from '../engine/config/schema.ts';
 
 export type MakeFinding = <Code extends FindingCode>(
   service: ServiceId,

@@ -1,13 +1,13 @@
 // Plans one drill from the catalogue, or explains why it cannot run on this cluster now.
 
-import {controllersWith} from '../config/hosts.ts';
-import type {DrillSpec, Predictions} from '../core/drill/drill.ts';
-import {asFinding, type Finding, type FindingStatement} from '../core/finding.ts';
-import {concat, type Text} from '../core/message.ts';
-import type {PlanResult, Step} from '../core/plan.ts';
-import type {HostName} from '../core/service.ts';
-import {type ProbeId, polledProbes, readingOf} from '../core/snapshot.ts';
-import {t} from '../text/phrases.ts';
+import type {DrillSpec, Predictions} from '../base/core/drill/drill.ts';
+import {asFinding, type Finding, type FindingStatement} from '../base/core/finding.ts';
+import {concat, type Text} from '../base/core/message.ts';
+import type {PlanResult, Step} from '../base/core/plan.ts';
+import type {HostName} from '../base/core/service.ts';
+import {type ProbeId, polledProbes, readingOf} from '../base/core/snapshot.ts';
+import {t} from '../base/text/phrases.ts';
+import {controllersWith} from '../engine/config/hosts.ts';
 import type {ActionContext} from './action.ts';
 import {canaryStreams, chooseObserver, whyWebUnwatched} from './drills/canaries.ts';
 import {downtimeTargets, drillById} from './drills/catalogue.ts';

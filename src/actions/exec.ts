@@ -1,13 +1,13 @@
 // The `exec` action: runs one command line on many hosts. A failure on one host does not affect the others.
 
-import {allHosts, isLoginNode, slurmNodes} from '../config/hosts.ts';
-import type {ClusterConfig} from '../config/schema.ts';
-import type {ActionInput} from '../core/action-form.ts';
-import type {PlanResult} from '../core/plan.ts';
-import type {HostName} from '../core/service.ts';
-import {compressHostlist, hostlistItems} from '../core/slurm-hostlist.ts';
-import {unixNamePattern} from '../core/unix-name.ts';
-import {t} from '../text/phrases.ts';
+import type {ActionInput} from '../base/core/action-form.ts';
+import type {PlanResult} from '../base/core/plan.ts';
+import type {HostName} from '../base/core/service.ts';
+import {compressHostlist, hostlistItems} from '../base/core/slurm-hostlist.ts';
+import {unixNamePattern} from '../base/core/unix-name.ts';
+import {t} from '../base/text/phrases.ts';
+import {allHosts, isLoginNode, slurmNodes} from '../engine/config/hosts.ts';
+import type {ClusterConfig} from '../engine/config/schema.ts';
 import type {ActionContext} from './action.ts';
 import {hostnames} from './hostnames.ts';
 import {inputError, knownHosts, requiredText} from './input-validation.ts';

@@ -35,9 +35,9 @@
 //
 // test/actions/stage-order.test.ts lists every stage of the resulting plans.
 
-import {controllersWith} from '../config/hosts.ts';
-import type {ClusterConfig} from '../config/schema.ts';
-import type {ManagedService} from '../core/service.ts';
+import type {ManagedService} from '../base/core/service.ts';
+import {controllersWith} from '../engine/config/hosts.ts';
+import type {ClusterConfig} from '../engine/config/schema.ts';
 import {inSequence, type PlanFragment} from './plan-fragment.ts';
 
 /** A position directly before the first of `stages` that the plan contains. A plan omits stages that have no steps. */

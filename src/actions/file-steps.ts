@@ -1,10 +1,10 @@
 // Builds steps that create files and directories on a host.
 
-import type {Text} from '../core/message.ts';
-import type {Step} from '../core/plan.ts';
-import type {Content} from '../core/secret.ts';
-import type {HostName} from '../core/service.ts';
-import {t} from '../text/phrases.ts';
+import type {Text} from '../base/core/message.ts';
+import type {Step} from '../base/core/plan.ts';
+import type {Content} from '../base/core/secret.ts';
+import type {HostName} from '../base/core/service.ts';
+import {t} from '../base/text/phrases.ts';
 import {step} from './step.ts';
 
 /** Writes a file that belongs to root. `marks` are the restarts that become pending if the file changes. */

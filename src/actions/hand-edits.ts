@@ -1,19 +1,26 @@
 // Finds settings that were added manually to the files that we manage, and that a plan would overwrite.
 
-import {isAccountingOption, isSlurmOption} from '../config/slurm-options.ts';
-import {slurmTime} from '../config/spellings.ts';
-import {unquoted, withoutComment} from '../core/config-syntax.ts';
-import type {SurveyFacts} from '../core/facts/survey.ts';
-import type {Finding} from '../core/finding.ts';
-import type {Plan} from '../core/plan.ts';
-import {abbreviateList} from '../core/quantity.ts';
-import {maskContent} from '../core/secret.ts';
-import type {HostName} from '../core/service.ts';
-import type {SlurmLine} from '../core/slurm-conf.ts';
-import {sameKey, slurmEntities, slurmGlobals, slurmLineText, slurmSetting, slurmValue} from '../core/slurm-conf.ts';
-import {expandHostlist} from '../core/slurm-hostlist.ts';
-import type {Snapshot} from '../core/snapshot.ts';
-import {nginxSiteFile, serverSettingsFile} from '../core/written-files.ts';
+import {unquoted, withoutComment} from '../base/core/config-syntax.ts';
+import type {SurveyFacts} from '../base/core/facts/survey.ts';
+import type {Finding} from '../base/core/finding.ts';
+import type {Plan} from '../base/core/plan.ts';
+import {abbreviateList} from '../base/core/quantity.ts';
+import {maskContent} from '../base/core/secret.ts';
+import type {HostName} from '../base/core/service.ts';
+import type {SlurmLine} from '../base/core/slurm-conf.ts';
+import {
+  sameKey,
+  slurmEntities,
+  slurmGlobals,
+  slurmLineText,
+  slurmSetting,
+  slurmValue,
+} from '../base/core/slurm-conf.ts';
+import {expandHostlist} from '../base/core/slurm-hostlist.ts';
+import type {Snapshot} from '../base/core/snapshot.ts';
+import {nginxSiteFile, serverSettingsFile} from '../base/core/written-files.ts';
+import {isAccountingOption, isSlurmOption} from '../engine/config/slurm-options.ts';
+import {slurmTime} from '../engine/config/spellings.ts';
 import {surveyOf} from './platform.ts';
 import {filesWrittenBy} from './reference-copies.ts';
 

@@ -1,8 +1,8 @@
 // Lists of host names for planning.
 
-import {controllersWith} from '../config/hosts.ts';
-import type {ClusterConfig} from '../config/schema.ts';
-import type {HostName, ManagedService} from '../core/service.ts';
+import type {HostName, ManagedService} from '../base/core/service.ts';
+import {controllersWith} from '../engine/config/hosts.ts';
+import type {ClusterConfig} from '../engine/config/schema.ts';
 
 export function hostnames(machines: readonly {readonly hostname: HostName}[]): readonly HostName[] {
   return machines.map(({hostname}) => hostname);

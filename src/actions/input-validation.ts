@@ -1,12 +1,12 @@
 // Helpers that validate the input of an action and throw usage errors.
 
-import {allHosts, hostNamed} from '../config/hosts.ts';
-import type {ClusterConfig} from '../config/schema.ts';
-import {HpchaError} from '../core/error.ts';
-import type {Text} from '../core/message.ts';
-import type {HostName} from '../core/service.ts';
-import {compressHostlist, expandHostlist} from '../core/slurm-hostlist.ts';
-import {t} from '../text/phrases.ts';
+import {HpchaError} from '../base/core/error.ts';
+import type {Text} from '../base/core/message.ts';
+import type {HostName} from '../base/core/service.ts';
+import {compressHostlist, expandHostlist} from '../base/core/slurm-hostlist.ts';
+import {t} from '../base/text/phrases.ts';
+import {allHosts, hostNamed} from '../engine/config/hosts.ts';
+import type {ClusterConfig} from '../engine/config/schema.ts';
 
 export function inputError(action: string, what: Text, hint?: Text): HpchaError {
   return new HpchaError({code: 'usage', where: action, what, ...(hint === undefined ? {} : {hint})});

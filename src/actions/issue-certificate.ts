@@ -1,6 +1,6 @@
 // Builds the operation that issues a host's certificate for mutual TLS from one of the cluster's CAs.
 
-import type {ExecOperation} from '../core/operation.ts';
+import type {ExecOperation} from '../base/core/operation.ts';
 import {idempotentProgram} from './command-operations.ts';
 
 export type HostCertificate = {

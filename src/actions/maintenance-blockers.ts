@@ -1,10 +1,10 @@
 // Keeps `setup` from running into the units that `maintenance on` has masked.
 
-import {isInMaintenance} from '../cluster/keepalived.ts';
-import type {Finding} from '../core/finding.ts';
-import type {Plan, Step} from '../core/plan.ts';
-import {readingValue} from '../core/reading.ts';
-import {readingOf, type Snapshot} from '../core/snapshot.ts';
+import type {Finding} from '../base/core/finding.ts';
+import type {Plan, Step} from '../base/core/plan.ts';
+import {readingValue} from '../base/core/reading.ts';
+import {readingOf, type Snapshot} from '../base/core/snapshot.ts';
+import {isInMaintenance} from '../engine/cluster/keepalived.ts';
 import {criticalFinding} from './common-findings.ts';
 
 /** A plan that needs none of the masked units, such as the portal's phase, can run during maintenance. */

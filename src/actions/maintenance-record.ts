@@ -1,11 +1,11 @@
 // Steps that keep a controller in maintenance across reboots. Its masks and its flag are in /run, so a generator
 // restores them at each boot. The controller is then in the same state as before, for probes and for plans.
 
-import type {ClusterConfig} from '../config/schema.ts';
-import {maintenanceRecordFile} from '../core/maintenance-record.ts';
-import type {Stage, Step} from '../core/plan.ts';
-import type {HostName} from '../core/service.ts';
-import {t} from '../text/phrases.ts';
+import {maintenanceRecordFile} from '../base/core/maintenance-record.ts';
+import type {Stage, Step} from '../base/core/plan.ts';
+import type {HostName} from '../base/core/service.ts';
+import {t} from '../base/text/phrases.ts';
+import type {ClusterConfig} from '../engine/config/schema.ts';
 import {exitsZero, shellProgram} from './command-operations.ts';
 import {render} from './render.ts';
 import {step} from './step.ts';

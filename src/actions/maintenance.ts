@@ -1,15 +1,15 @@
 // Plans `maintenance on` and `maintenance off`. The first takes a controller out of every service in a safe order, and
 // refuses if a quorum would be lost. The second returns it to service.
 
-import {servingNodes} from '../cluster/redis-cluster.ts';
-import type {ControllerConfig} from '../config/schema.ts';
-import type {Finding} from '../core/finding.ts';
-import type {Plan, PlanResult, Stage, Step} from '../core/plan.ts';
-import {readingValue} from '../core/reading.ts';
-import type {HostName} from '../core/service.ts';
-import {isRunning, managedServices} from '../core/service.ts';
-import {type ProbeId, planningProbes, readingOf} from '../core/snapshot.ts';
-import {t} from '../text/phrases.ts';
+import type {Finding} from '../base/core/finding.ts';
+import type {Plan, PlanResult, Stage, Step} from '../base/core/plan.ts';
+import {readingValue} from '../base/core/reading.ts';
+import type {HostName} from '../base/core/service.ts';
+import {isRunning, managedServices} from '../base/core/service.ts';
+import {type ProbeId, planningProbes, readingOf} from '../base/core/snapshot.ts';
+import {t} from '../base/text/phrases.ts';
+import {servingNodes} from '../engine/cluster/redis-cluster.ts';
+import type {ControllerConfig} from '../engine/config/schema.ts';
 import type {ActionContext} from './action.ts';
 import type {Drain} from './drain.ts';
 import {drainEffects} from './drain-effects.ts';

@@ -1,12 +1,12 @@
 // Makes a plan install its packages from the offline bundle, after checking that the bundle fits the hosts and contains
 // the packages.
 
-import type {ClusterConfig} from '../config/schema.ts';
-import {debianArch} from '../core/distribution.ts';
-import type {SurveyFacts} from '../core/facts/survey.ts';
-import type {Finding} from '../core/finding.ts';
-import type {Plan, PlanResult} from '../core/plan.ts';
-import type {Snapshot} from '../core/snapshot.ts';
+import {debianArch} from '../base/core/distribution.ts';
+import type {SurveyFacts} from '../base/core/facts/survey.ts';
+import type {Finding} from '../base/core/finding.ts';
+import type {Plan, PlanResult} from '../base/core/plan.ts';
+import type {Snapshot} from '../base/core/snapshot.ts';
+import type {ClusterConfig} from '../engine/config/schema.ts';
 import {surveyOf} from './platform.ts';
 
 /**

@@ -1,8 +1,8 @@
 // Classes of operations that block each other after a failure or during a cooldown
 // (docs/development/services.md#cooldowns).
 
-import type {ClusterConfig} from '../config/schema.ts';
-import type {ActionInput} from '../core/action-form.ts';
+import type {ActionInput} from '../base/core/action-form.ts';
+import type {ClusterConfig} from '../engine/config/schema.ts';
 
 export type OperationClass = {
   /** A failed run of one of these actions blocks the class, and a later successful one unblocks it. */

@@ -1,8 +1,8 @@
 // Builds the step that installs packages, and merges all such steps of a plan into one per host.
 
-import type {Step} from '../core/plan.ts';
-import type {HostName} from '../core/service.ts';
-import {t} from '../text/phrases.ts';
+import type {Step} from '../base/core/plan.ts';
+import type {HostName} from '../base/core/service.ts';
+import {t} from '../base/text/phrases.ts';
 import {check, step} from './step.ts';
 
 /** Installs the packages on a host, and verifies them in dpkg's list. */

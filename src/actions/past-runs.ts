@@ -1,13 +1,13 @@
 // Refuses an operation because of earlier ones: during a cooldown, or after a failed run that no operator has
 // acknowledged.
 
-import type {ClusterConfig} from '../config/schema.ts';
-import type {ActionInput} from '../core/action-form.ts';
-import {applyOverrides, asFinding, type Finding, type FindingCode, type FindingParams} from '../core/finding.ts';
-import {endedUnsuccessfully, isAcknowledgedOrUndone, type PastOperation} from '../core/past-operation.ts';
-import type {Plan, PlanResult} from '../core/plan.ts';
-import type {Instant} from '../core/reading.ts';
-import {phraseOf} from '../text/phrases.ts';
+import type {ActionInput} from '../base/core/action-form.ts';
+import {applyOverrides, asFinding, type Finding, type FindingCode, type FindingParams} from '../base/core/finding.ts';
+import {endedUnsuccessfully, isAcknowledgedOrUndone, type PastOperation} from '../base/core/past-operation.ts';
+import type {Plan, PlanResult} from '../base/core/plan.ts';
+import type {Instant} from '../base/core/reading.ts';
+import {phraseOf} from '../base/text/phrases.ts';
+import type {ClusterConfig} from '../engine/config/schema.ts';
 import type {ActionContext} from './action.ts';
 import type {OperationClass} from './operation-classes.ts';
 import {labCooldownSeconds, neverBlockedInLab, operationClasses} from './operation-classes.ts';

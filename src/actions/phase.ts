@@ -1,9 +1,9 @@
 // A phase of `setup`: its number, its name, and a pure function that plans its stages and steps.
 
-import type {ClusterConfig} from '../config/schema.ts';
-import type {Finding} from '../core/finding.ts';
-import type {Stage, Step} from '../core/plan.ts';
-import type {Snapshot} from '../core/snapshot.ts';
+import type {Finding} from '../base/core/finding.ts';
+import type {Stage, Step} from '../base/core/plan.ts';
+import type {Snapshot} from '../base/core/snapshot.ts';
+import type {ClusterConfig} from '../engine/config/schema.ts';
 
 /** What one phase contributes to a plan. A refusal stops the whole plan before anything changes. */
 export type PhasePart =

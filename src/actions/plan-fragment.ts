@@ -1,8 +1,8 @@
 // A plan fragment is a list of stages with their steps. Actions build their plans by concatenating fragments.
 
-import {maxConcurrentHosts} from '../core/concurrency.ts';
-import type {Text} from '../core/message.ts';
-import type {Plan, Stage} from '../core/plan.ts';
+import {maxConcurrentHosts} from '../base/core/concurrency.ts';
+import type {Text} from '../base/core/message.ts';
+import type {Plan, Stage} from '../base/core/plan.ts';
 import type {StepSpec} from './step.ts';
 import {step} from './step.ts';
 

@@ -1,15 +1,15 @@
 // Checks, before any phase is planned, that every controller is reachable and runs a supported distribution with recent
 // enough packages.
 
-import type {ClusterConfig} from '../config/schema.ts';
-import {unsupportedVersions} from '../core/capabilities.ts';
-import {type Distribution, distributionForHost, supportedTitles} from '../core/distribution.ts';
-import type {SurveyFacts} from '../core/facts/survey.ts';
-import type {Finding} from '../core/finding.ts';
-import type {Text} from '../core/message.ts';
-import type {HostName, ServiceId} from '../core/service.ts';
-import {readingOf, type Snapshot} from '../core/snapshot.ts';
-import {t} from '../text/phrases.ts';
+import {unsupportedVersions} from '../base/core/capabilities.ts';
+import {type Distribution, distributionForHost, supportedTitles} from '../base/core/distribution.ts';
+import type {SurveyFacts} from '../base/core/facts/survey.ts';
+import type {Finding} from '../base/core/finding.ts';
+import type {Text} from '../base/core/message.ts';
+import type {HostName, ServiceId} from '../base/core/service.ts';
+import {readingOf, type Snapshot} from '../base/core/snapshot.ts';
+import {t} from '../base/text/phrases.ts';
+import type {ClusterConfig} from '../engine/config/schema.ts';
 import {distributionOn, surveyOf} from './platform.ts';
 
 /**

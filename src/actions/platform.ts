@@ -1,14 +1,14 @@
 // What planning needs to know about each host's platform, and which hosts a plan can include.
 
-import {isController, isSlurmNode} from '../config/hosts.ts';
-import type {ClusterConfig, ComputeNodeConfig, ControllerConfig, SlurmNodeConfig} from '../config/schema.ts';
-import {type Capability, hasCapability} from '../core/capabilities.ts';
-import {type Distribution, distributionForHost} from '../core/distribution.ts';
-import type {SurveyFacts} from '../core/facts/survey.ts';
-import {memoizeByObject} from '../core/memoize.ts';
-import {readingValue} from '../core/reading.ts';
-import type {HostName} from '../core/service.ts';
-import {readingOf, type Snapshot} from '../core/snapshot.ts';
+import {type Capability, hasCapability} from '../base/core/capabilities.ts';
+import {type Distribution, distributionForHost} from '../base/core/distribution.ts';
+import type {SurveyFacts} from '../base/core/facts/survey.ts';
+import {memoizeByObject} from '../base/core/memoize.ts';
+import {readingValue} from '../base/core/reading.ts';
+import type {HostName} from '../base/core/service.ts';
+import {readingOf, type Snapshot} from '../base/core/snapshot.ts';
+import {isController, isSlurmNode} from '../engine/config/hosts.ts';
+import type {ClusterConfig, ComputeNodeConfig, ControllerConfig, SlurmNodeConfig} from '../engine/config/schema.ts';
 
 /** The survey of a host, or undefined if it could not be probed. */
 export function surveyOf(snapshot: Snapshot, host: HostName): SurveyFacts | undefined {

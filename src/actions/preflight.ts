@@ -1,12 +1,12 @@
 // Gathers the checks that can stop `setup` in one stage before its first change. Each phase declares its own checks, so
 // that they also guard the phase when it runs alone, or when the state changes during the run.
 
-import type {Observed} from '../cluster/service-hosts.ts';
-import type {Check} from '../core/check.ts';
-import type {Step} from '../core/plan.ts';
-import {readingValue} from '../core/reading.ts';
-import {isRunning} from '../core/service.ts';
-import {t} from '../text/phrases.ts';
+import type {Check} from '../base/core/check.ts';
+import type {Step} from '../base/core/plan.ts';
+import {readingValue} from '../base/core/reading.ts';
+import {isRunning} from '../base/core/service.ts';
+import {t} from '../base/text/phrases.ts';
+import type {Observed} from '../engine/cluster/service-hosts.ts';
 import {shellProgram, waitOnly} from './command-operations.ts';
 import {hostnames} from './hostnames.ts';
 import {type HostStep, inSequence, type PlanFragment, stageFragment} from './plan-fragment.ts';

@@ -1,12 +1,12 @@
 // Installs the hpcha-tui executable on a controller. Several phases need it, and the first one to run replaces the
 // file.
 
-import {hasSlurmLease, leaseVoters, observersOf} from '../config/hosts.ts';
-import type {ClusterConfig} from '../config/schema.ts';
-import {executablePath} from '../core/executable-path.ts';
-import type {Step} from '../core/plan.ts';
-import type {HostName} from '../core/service.ts';
-import {t} from '../text/phrases.ts';
+import {executablePath} from '../base/core/executable-path.ts';
+import type {Step} from '../base/core/plan.ts';
+import type {HostName} from '../base/core/service.ts';
+import {t} from '../base/text/phrases.ts';
+import {hasSlurmLease, leaseVoters, observersOf} from '../engine/config/hosts.ts';
+import type {ClusterConfig} from '../engine/config/schema.ts';
 import {check, step} from './step.ts';
 import {timeouts} from './timeouts.ts';
 

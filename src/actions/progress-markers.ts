@@ -1,15 +1,15 @@
 // Marker files on the hosts record how far an operation of several runs (upgrade, restore --all, rotate) has got. The
 // next run is planned from them, so the operation can resume after any failure.
 
-import type {ClusterConfig} from '../config/schema.ts';
-import type {Argv} from '../core/argv.ts';
-import {script} from '../core/argv.ts';
-import type {Finding} from '../core/finding.ts';
-import type {Operation} from '../core/operation.ts';
-import type {HostName} from '../core/service.ts';
-import type {Snapshot} from '../core/snapshot.ts';
-import {inProgressDirectory} from '../core/written-files.ts';
-import {t} from '../text/phrases.ts';
+import type {Argv} from '../base/core/argv.ts';
+import {script} from '../base/core/argv.ts';
+import type {Finding} from '../base/core/finding.ts';
+import type {Operation} from '../base/core/operation.ts';
+import type {HostName} from '../base/core/service.ts';
+import type {Snapshot} from '../base/core/snapshot.ts';
+import {inProgressDirectory} from '../base/core/written-files.ts';
+import {t} from '../base/text/phrases.ts';
+import type {ClusterConfig} from '../engine/config/schema.ts';
 import {exitsZero} from './command-operations.ts';
 import {criticalFinding} from './common-findings.ts';
 import type {PlanFragment} from './plan-fragment.ts';

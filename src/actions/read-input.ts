@@ -1,9 +1,9 @@
 // Parses the untyped input of actions. Every function throws an HpchaError with the code `usage` for invalid input.
 
-import type {ActionInput, ActionValue} from '../core/action-form.ts';
-import {services} from '../core/service.ts';
-import {unixNamePattern} from '../core/unix-name.ts';
-import {t} from '../text/phrases.ts';
+import type {ActionInput, ActionValue} from '../base/core/action-form.ts';
+import {services} from '../base/core/service.ts';
+import {unixNamePattern} from '../base/core/unix-name.ts';
+import {t} from '../base/text/phrases.ts';
 import type {DrillInput} from './drill.ts';
 import {inputError, requiredText} from './input-validation.ts';
 import type {MaintenanceInput} from './maintenance.ts';

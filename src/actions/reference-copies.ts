@@ -2,12 +2,12 @@
 // detect manual edits.
 
 import {basename} from 'node:path';
-import type {ClusterConfig} from '../config/schema.ts';
-import {script} from '../core/argv.ts';
-import type {ManagedFile} from '../core/operation.ts';
-import type {Step} from '../core/plan.ts';
-import {editableFiles, lastWrittenDirectory} from '../core/written-files.ts';
-import {t} from '../text/phrases.ts';
+import {script} from '../base/core/argv.ts';
+import type {ManagedFile} from '../base/core/operation.ts';
+import type {Step} from '../base/core/plan.ts';
+import {editableFiles, lastWrittenDirectory} from '../base/core/written-files.ts';
+import {t} from '../base/text/phrases.ts';
+import type {ClusterConfig} from '../engine/config/schema.ts';
 import {exitsZero} from './command-operations.ts';
 import {step} from './step.ts';
 

@@ -1,15 +1,15 @@
 // The registry of actions: the probes that each one needs, the parser of its input, and the pure function that plans
 // it.
 
-import {unreachableWithBmc} from '../cluster/powered-off.ts';
-import {withReplicaCount} from '../cluster/replica-count.ts';
-import type {ActionInput} from '../core/action-form.ts';
-import type {PlanResult} from '../core/plan.ts';
-import type {HostName} from '../core/service.ts';
-import type {ProbeId} from '../core/snapshot.ts';
-import {planningProbes} from '../core/snapshot.ts';
-import type {ActionId} from '../text/action-forms.ts';
-import {t} from '../text/phrases.ts';
+import type {ActionInput} from '../base/core/action-form.ts';
+import type {PlanResult} from '../base/core/plan.ts';
+import type {HostName} from '../base/core/service.ts';
+import type {ProbeId} from '../base/core/snapshot.ts';
+import {planningProbes} from '../base/core/snapshot.ts';
+import type {ActionId} from '../base/text/action-forms.ts';
+import {t} from '../base/text/phrases.ts';
+import {unreachableWithBmc} from '../engine/cluster/powered-off.ts';
+import {withReplicaCount} from '../engine/cluster/replica-count.ts';
 import {acknowledgeNeeds, planAcknowledge} from './acknowledge.ts';
 import type {ActionContext} from './action.ts';
 import {adoptNeeds, planAdopt} from './adopt/plan.ts';

@@ -3,8 +3,8 @@
 import {isDeepStrictEqual} from 'node:util';
 import {Eta} from 'eta/core';
 import {templateText} from '../assets.ts';
-import {quote} from '../core/quoting.ts';
-import type {Content, SecretForm, SecretRef} from '../core/secret.ts';
+import {quote} from '../base/core/quoting.ts';
+import type {Content, SecretForm, SecretRef} from '../base/core/secret.ts';
 import {cpuPriority} from './cpu-priority.ts';
 
 // These private-use characters delimit a secret reference during rendering. A value that contains one is rejected.

@@ -1,8 +1,8 @@
 // Whether a controller still runs a service that keeps data, and so must be stopped in order.
 
-import {readingValue} from '../core/reading.ts';
-import {type HostName, isRunning} from '../core/service.ts';
-import {readingOf, type Snapshot} from '../core/snapshot.ts';
+import {readingValue} from '../base/core/reading.ts';
+import {type HostName, isRunning} from '../base/core/service.ts';
+import {readingOf, type Snapshot} from '../base/core/snapshot.ts';
 
 export function runsAnyService(snapshot: Snapshot, host: HostName): boolean {
   return [

@@ -1,7 +1,7 @@
 // The names by which plans refer to secrets. A secret that the configuration does not set refers to a generated one.
 
-import type {ClusterConfig} from '../config/schema.ts';
-import type {SecretForm, SecretRef} from '../core/secret.ts';
+import type {SecretForm, SecretRef} from '../base/core/secret.ts';
+import type {ClusterConfig} from '../engine/config/schema.ts';
 
 function ref(secret: string, form?: SecretForm): SecretRef {
   return form === undefined ? {secret} : {secret, form};

@@ -1,8 +1,8 @@
 // For each service, the functions that deploy, start and stop it, take one controller out of it, and test it.
 
-import type {Text} from '../core/message.ts';
-import type {ManagedService} from '../core/service.ts';
-import {t} from '../text/phrases.ts';
+import type {Text} from '../base/core/message.ts';
+import type {ManagedService} from '../base/core/service.ts';
+import {t} from '../base/text/phrases.ts';
 import type {ActionContext} from './action.ts';
 import type {Drain} from './drain.ts';
 import {glusterfsPhase} from './glusterfs/deploy.ts';

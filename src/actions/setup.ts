@@ -1,13 +1,13 @@
 // Plans `setup` and `start`. It combines a range of phases into one plan, or refuses with the blockers of all of them.
 
-import {isBuiltByOthers} from '../cluster/ownership.ts';
-import {isController} from '../config/hosts.ts';
-import {applyOverrides, type Finding, isOverridden, sortFindings} from '../core/finding.ts';
-import type {Text} from '../core/message.ts';
-import type {Danger, Plan, PlanResult, Stage, Step} from '../core/plan.ts';
-import {type ManagedService, managedServices} from '../core/service.ts';
-import {type ProbeId, planningProbes} from '../core/snapshot.ts';
-import {t} from '../text/phrases.ts';
+import {applyOverrides, type Finding, isOverridden, sortFindings} from '../base/core/finding.ts';
+import type {Text} from '../base/core/message.ts';
+import type {Danger, Plan, PlanResult, Stage, Step} from '../base/core/plan.ts';
+import {type ManagedService, managedServices} from '../base/core/service.ts';
+import {type ProbeId, planningProbes} from '../base/core/snapshot.ts';
+import {t} from '../base/text/phrases.ts';
+import {isBuiltByOthers} from '../engine/cluster/ownership.ts';
+import {isController} from '../engine/config/hosts.ts';
 import type {ActionContext} from './action.ts';
 import {checkSftpHostKey} from './archive/host-key.ts';
 import {planDegradedStart} from './degraded-start.ts';

@@ -1,7 +1,7 @@
 // Access to the local files that the configuration refers to. They are read before planning, as part of the snapshot.
 
-import type {Finding} from '../core/finding.ts';
-import type {Snapshot} from '../core/snapshot.ts';
+import type {Finding} from '../base/core/finding.ts';
+import type {Snapshot} from '../base/core/snapshot.ts';
 
 /**
  * The content of a file that the configuration refers to. `unreadableFiles` has already refused the plan if it is

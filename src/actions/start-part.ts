@@ -1,9 +1,9 @@
 // The input and the common steps of each service's part of `start --degraded`.
 
-import type {Observed} from '../cluster/service-hosts.ts';
-import type {ControllerConfig} from '../config/schema.ts';
-import type {HostName} from '../core/service.ts';
-import {t} from '../text/phrases.ts';
+import type {HostName} from '../base/core/service.ts';
+import {t} from '../base/text/phrases.ts';
+import type {Observed} from '../engine/cluster/service-hosts.ts';
+import type {ControllerConfig} from '../engine/config/schema.ts';
 import {exitsZero} from './command-operations.ts';
 import {hostnames} from './hostnames.ts';
 import type {HostStep} from './plan-fragment.ts';

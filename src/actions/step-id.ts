@@ -3,11 +3,11 @@
 
 import {createHash} from 'node:crypto';
 import {basename} from 'node:path';
-import type {Check} from '../core/check.ts';
-import type {Operation, RedisArgument, UnitOperation} from '../core/operation.ts';
-import type {Plan} from '../core/plan.ts';
-import {hasUniqueStepIds} from '../core/plan-packing.ts';
-import {maskContent} from '../core/secret.ts';
+import type {Check} from '../base/core/check.ts';
+import type {Operation, RedisArgument, UnitOperation} from '../base/core/operation.ts';
+import type {Plan} from '../base/core/plan.ts';
+import {hasUniqueStepIds} from '../base/core/plan-packing.ts';
+import {maskContent} from '../base/core/secret.ts';
 
 const maxNameLength = 72;
 const digestLength = 6;

@@ -1,11 +1,11 @@
 // Builds steps and checks, with defaults for what most of them share.
 
-import type {Check} from '../core/check.ts';
-import {type Text, translate} from '../core/message.ts';
-import type {Operation} from '../core/operation.ts';
-import type {Step} from '../core/plan.ts';
-import {isDeepEqual} from '../core/plan-equality.ts';
-import type {HostName} from '../core/service.ts';
+import type {Check} from '../base/core/check.ts';
+import {type Text, translate} from '../base/core/message.ts';
+import type {Operation} from '../base/core/operation.ts';
+import type {Step} from '../base/core/plan.ts';
+import {isDeepEqual} from '../base/core/plan-equality.ts';
+import type {HostName} from '../base/core/service.ts';
 import type {CheckName} from '../probes/check-name.ts';
 import {stepName} from './step-id.ts';
 import {timeouts} from './timeouts.ts';

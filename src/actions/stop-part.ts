@@ -1,8 +1,8 @@
 // The input of `stop`, and what each service contributes to its plan.
 
-import type {Finding} from '../core/finding.ts';
-import type {Stage, Step} from '../core/plan.ts';
-import type {ServiceId} from '../core/service.ts';
+import type {Finding} from '../base/core/finding.ts';
+import type {Stage, Step} from '../base/core/plan.ts';
+import type {ServiceId} from '../base/core/service.ts';
 
 /** Without `service`, all services stop. */
 export type StopInput = {readonly service?: ServiceId};

@@ -1,13 +1,13 @@
 // Plans `stop` for all services or for one, in an order that loses no data. `start` starts them again.
 
-import {controllersWith} from '../config/hosts.ts';
-import {type Finding, sortFindings} from '../core/finding.ts';
-import type {Text} from '../core/message.ts';
-import type {Plan, PlanResult, Step} from '../core/plan.ts';
-import type {HostName, ServiceId} from '../core/service.ts';
-import {managedServices} from '../core/service.ts';
-import {planningProbes, readingOf} from '../core/snapshot.ts';
-import {t} from '../text/phrases.ts';
+import {type Finding, sortFindings} from '../base/core/finding.ts';
+import type {Text} from '../base/core/message.ts';
+import type {Plan, PlanResult, Step} from '../base/core/plan.ts';
+import type {HostName, ServiceId} from '../base/core/service.ts';
+import {managedServices} from '../base/core/service.ts';
+import {planningProbes, readingOf} from '../base/core/snapshot.ts';
+import {t} from '../base/text/phrases.ts';
+import {controllersWith} from '../engine/config/hosts.ts';
 import type {Action, ActionContext} from './action.ts';
 import {operatedServices} from './services.ts';
 import type {StopInput, StopPart} from './stop-part.ts';

@@ -1,11 +1,11 @@
 // Plans `test`: end-to-end scenarios across the controllers, which remove their test data afterwards.
 
-import {controllersWith} from '../config/hosts.ts';
-import type {ClusterConfig} from '../config/schema.ts';
-import type {Finding} from '../core/finding.ts';
-import type {Plan, PlanResult} from '../core/plan.ts';
-import {type ProbeId, readingOf} from '../core/snapshot.ts';
-import {t} from '../text/phrases.ts';
+import type {Finding} from '../base/core/finding.ts';
+import type {Plan, PlanResult} from '../base/core/plan.ts';
+import {type ProbeId, readingOf} from '../base/core/snapshot.ts';
+import {t} from '../base/text/phrases.ts';
+import {controllersWith} from '../engine/config/hosts.ts';
+import type {ClusterConfig} from '../engine/config/schema.ts';
 import type {ActionContext} from './action.ts';
 import {operatedServices} from './services.ts';
 import {backupScenario} from './test/backup.ts';

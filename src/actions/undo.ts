@@ -1,11 +1,11 @@
 // Plans `undo`. It runs, in reverse order, the undo operations that a run's own plan recorded for the steps that
 // changed something.
 
-import type {ActionInput} from '../core/action-form.ts';
-import {asFinding, type Finding, type FindingArgs, type FindingCode} from '../core/finding.ts';
-import type {Plan, PlanResult, Stage, Step} from '../core/plan.ts';
-import type {RunProgress} from '../core/run-progress.ts';
-import {t} from '../text/phrases.ts';
+import type {ActionInput} from '../base/core/action-form.ts';
+import {asFinding, type Finding, type FindingArgs, type FindingCode} from '../base/core/finding.ts';
+import type {Plan, PlanResult, Stage, Step} from '../base/core/plan.ts';
+import type {RunProgress} from '../base/core/run-progress.ts';
+import {t} from '../base/text/phrases.ts';
 import type {ActionContext} from './action.ts';
 
 /** Only reachability is needed, because every operation checks the current state itself before it acts. */

@@ -1,9 +1,9 @@
 // Builds steps that stop a systemd unit, stop and mask it, or unmask and start it.
 
-import type {Check} from '../core/check.ts';
-import type {Stage, Step} from '../core/plan.ts';
-import type {HostName} from '../core/service.ts';
-import {t} from '../text/phrases.ts';
+import type {Check} from '../base/core/check.ts';
+import type {Stage, Step} from '../base/core/plan.ts';
+import type {HostName} from '../base/core/service.ts';
+import {t} from '../base/text/phrases.ts';
 import {check, step} from './step.ts';
 
 export type UnitStops = {

@@ -1,11 +1,11 @@
 // Phase 7 tests every service end to end, and removes its test data afterwards.
 
-import {isLoginNode} from '../config/hosts.ts';
-import type {ClusterConfig} from '../config/schema.ts';
-import type {Stage} from '../core/plan.ts';
-import type {Snapshot} from '../core/snapshot.ts';
-import {word} from '../text/cells.ts';
-import {t} from '../text/phrases.ts';
+import type {Stage} from '../base/core/plan.ts';
+import type {Snapshot} from '../base/core/snapshot.ts';
+import {word} from '../base/text/cells.ts';
+import {t} from '../base/text/phrases.ts';
+import {isLoginNode} from '../engine/config/hosts.ts';
+import type {ClusterConfig} from '../engine/config/schema.ts';
 import type {Phase, PhasePart} from './phase.ts';
 import {plannedComputeNodes, plannedSlurmNodes} from './platform.ts';
 import {lacksGpus} from './slurm/deploy-gpus.ts';

@@ -1,8 +1,8 @@
 // Parses the arguments of `hpcha-tui lab`. Flags may come before or after the operands.
 
-import {HpchaError} from '../core/error.ts';
-import type {Language} from '../core/message.ts';
-import {labText} from '../text/help/lab.ts';
+import {HpchaError} from '../base/core/error.ts';
+import type {Language} from '../base/core/message.ts';
+import {labText} from '../base/text/help/lab.ts';
 import {SCENARIO_NAMES} from './chaos/scenarios.ts';
 import {LIKES, type Like} from './foreign-cluster.ts';
 import {DEFAULT_RELEASE, RELEASES, type Release} from './packages.ts';

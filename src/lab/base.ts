@@ -2,8 +2,8 @@
 
 import {chmod, mkdir, mkdtemp, readdir, rename, rm, symlink, writeFile} from 'node:fs/promises';
 import {dirname, join} from 'node:path';
-import {archiveKeyring, type Mirrors} from '../bundle/apt-sources.ts';
-import {debianArch} from '../core/distribution.ts';
+import {debianArch} from '../base/core/distribution.ts';
+import {archiveKeyring, type Mirrors} from '../engine/bundle/apt-sources.ts';
 import {baseName, baseRecipe, type Kind, OPERATORS, type Recipe} from './base-recipe.ts';
 import {downloadPackages} from './download.ts';
 import {fileExists, isMissing} from './missing.ts';

@@ -3,7 +3,7 @@
 import {spawn} from 'node:child_process';
 import {mkdir, open, readFile} from 'node:fs/promises';
 import {join} from 'node:path';
-import {HpchaError} from '../core/error.ts';
+import {HpchaError} from '../base/core/error.ts';
 import {hierarchies, hostCgroups, makeCgroups} from './cgroups.ts';
 import {hostOf, inHost, isOn, type LabContext, pathsOfHost, withoutProcesses} from './context.ts';
 import {syncDisk} from './control-disk.ts';

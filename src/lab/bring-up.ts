@@ -1,6 +1,6 @@
 // Starts a lab: checks the local machine, builds what is missing, and boots all hosts concurrently.
 
-import {HpchaError} from '../core/error.ts';
+import {HpchaError} from '../base/core/error.ts';
 import {powerOn} from './boot.ts';
 import {isOn, type LabContext} from './context.ts';
 import {withLock} from './file-lock.ts';

@@ -3,7 +3,7 @@
 
 import {mkdir, readdir, readFile, rmdir, writeFile} from 'node:fs/promises';
 import {dirname, join} from 'node:path';
-import {systemCode} from '../core/system-code.ts';
+import {systemCode} from '../base/core/system-code.ts';
 import {fileExists, isMissing} from './missing.ts';
 import type {Mount} from './mounts.ts';
 import {waitUntil} from './wait-until.ts';

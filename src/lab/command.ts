@@ -1,7 +1,7 @@
 // The entry point of `hpcha-tui lab`: runs a subcommand and maps errors to exit codes.
 
-import {type HpchaError, toHpchaError} from '../core/error.ts';
-import type {Language} from '../core/message.ts';
+import {type HpchaError, toHpchaError} from '../base/core/error.ts';
+import type {Language} from '../base/core/message.ts';
 import {labHelp, parseLabArguments} from './arguments.ts';
 import {type CommandIo, type LabCall, SUBCOMMANDS} from './subcommands.ts';
 

@@ -1,6 +1,6 @@
 // Opens an existing lab and looks up its hosts.
 
-import {HpchaError} from '../core/error.ts';
+import {HpchaError} from '../base/core/error.ts';
 import {isRunning} from './host-process.ts';
 import {assertLabName, type HostPaths, hostPaths} from './naming.ts';
 import {type LabPaths, type LabRoot, labPaths} from './paths.ts';

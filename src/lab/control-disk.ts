@@ -1,7 +1,7 @@
 // Controls the file system on a host's disk image: drops its unsynced data, writes that out, or makes writes hang.
 
 import {programText} from '../assets.ts';
-import {HpchaError} from '../core/error.ts';
+import {HpchaError} from '../base/core/error.ts';
 import {hostOf, type LabContext, pathsOfHost} from './context.ts';
 import {isRunning} from './host-process.ts';
 import type {HostPaths} from './naming.ts';

@@ -2,7 +2,7 @@
 
 import {statfs} from 'node:fs/promises';
 import {dirname} from 'node:path';
-import {HpchaError} from '../core/error.ts';
+import {HpchaError} from '../base/core/error.ts';
 import {fileExists} from './missing.ts';
 import type {LabRoot} from './paths.ts';
 

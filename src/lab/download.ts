@@ -1,9 +1,9 @@
 // Downloads the Debian packages that a lab host's file tree lacks, into a directory that apt can install from.
 
 import {join} from 'node:path';
-import {debianSources, type Mirrors} from '../bundle/apt-sources.ts';
-import {collectPackages} from '../bundle/collect.ts';
-import {debianArch, findDistribution} from '../core/distribution.ts';
+import {debianArch, findDistribution} from '../base/core/distribution.ts';
+import {debianSources, type Mirrors} from '../engine/bundle/apt-sources.ts';
+import {collectPackages} from '../engine/bundle/collect.ts';
 
 type Download = {
   readonly release: string;

@@ -4,7 +4,7 @@
 import {spawn} from 'node:child_process';
 import {mkdir} from 'node:fs/promises';
 import {dirname} from 'node:path';
-import {HpchaError} from '../core/error.ts';
+import {HpchaError} from '../base/core/error.ts';
 
 const WAIT_SECONDS = 120;
 

@@ -2,8 +2,8 @@
 
 import {readFile} from 'node:fs/promises';
 import {programText} from '../assets.ts';
-import {quoteArgument} from '../core/argv.ts';
-import {HpchaError} from '../core/error.ts';
+import {quoteArgument} from '../base/core/argv.ts';
+import {HpchaError} from '../base/core/error.ts';
 import {passwordsIn} from './config-file.ts';
 import type {Lab} from './handle.ts';
 import {vipAddress} from './naming.ts';

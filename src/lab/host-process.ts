@@ -1,7 +1,7 @@
 // Finds and signals the processes of lab hosts through /proc.
 
 import {readdir, readFile} from 'node:fs/promises';
-import {systemCode} from '../core/system-code.ts';
+import {systemCode} from '../base/core/system-code.ts';
 
 /** A process as recorded in state.json. The boot ID and the start time in clock ticks guard against PID reuse. */
 export type ProcessIdentity = {readonly pid: number; readonly start: string};

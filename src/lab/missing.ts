@@ -1,7 +1,7 @@
 // Distinguishes a missing file or process from other errors.
 
 import {stat} from 'node:fs/promises';
-import {systemCode} from '../core/system-code.ts';
+import {systemCode} from '../base/core/system-code.ts';
 
 /** ENOENT, ENODEV (a file of a removed cgroup) and ESRCH all mean that the object no longer exists. */
 export function isMissing(error: unknown): boolean {

@@ -1,7 +1,7 @@
 // Reads the local mount table, unmounts, and deletes trees without crossing a mount point.
 
 import {readFile} from 'node:fs/promises';
-import {HpchaError} from '../core/error.ts';
+import {HpchaError} from '../base/core/error.ts';
 import {attempt, run} from './run-program.ts';
 import {waitUntil} from './wait-until.ts';
 

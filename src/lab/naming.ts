@@ -1,7 +1,7 @@
 // Derives all names and addresses of a lab from its index and the host name.
 
 import {join} from 'node:path';
-import {HpchaError} from '../core/error.ts';
+import {HpchaError} from '../base/core/error.ts';
 import type {LabPaths} from './paths.ts';
 
 export type Role = 'controller' | 'compute';

@@ -1,6 +1,6 @@
 // The Debian releases of lab hosts, and the packages that they have or can install.
 
-import {packageGroups} from '../core/distribution.ts';
+import {packageGroups} from '../base/core/distribution.ts';
 
 /** The Debian releases that a lab can run. */
 export const RELEASES = ['bullseye', 'bookworm', 'trixie'] as const;

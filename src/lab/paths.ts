@@ -1,7 +1,7 @@
 // The paths of a lab's files on the local machine.
 
 import {join, resolve} from 'node:path';
-import {HpchaError} from '../core/error.ts';
+import {HpchaError} from '../base/core/error.ts';
 
 /** One lock for all lab directories, because bridges, namespaces and subnets belong to the local machine. */
 export const GLOBAL_LOCK = '/run/lock/hpcha-lab.lock';

@@ -1,7 +1,7 @@
 // Powers off or shuts down lab hosts and releases their resources.
 
 import {rm} from 'node:fs/promises';
-import {HpchaError} from '../core/error.ts';
+import {HpchaError} from '../base/core/error.ts';
 import {removeCgroups} from './cgroups.ts';
 import {hostOf, type LabContext, pathsOfHost, withoutProcesses} from './context.ts';
 import {controlDisk, setDiskHung} from './control-disk.ts';

@@ -1,7 +1,7 @@
 // Assigns a lab its index and its hosts, and writes its state, keys and configuration.
 
 import {mkdir} from 'node:fs/promises';
-import {HpchaError} from '../core/error.ts';
+import {HpchaError} from '../base/core/error.ts';
 import {writeConfig} from './config-file.ts';
 import type {LabContext} from './context.ts';
 import {withLock} from './file-lock.ts';

@@ -2,7 +2,7 @@
 
 import {access, constants, readFile} from 'node:fs/promises';
 import {delimiter, join} from 'node:path';
-import {HpchaError} from '../core/error.ts';
+import {HpchaError} from '../base/core/error.ts';
 import {KEYRING} from './base.ts';
 import {fileExists} from './missing.ts';
 import {currentMounts} from './mounts.ts';

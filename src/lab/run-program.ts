@@ -2,7 +2,7 @@
 
 import {delimiter} from 'node:path';
 import {execa} from 'execa';
-import {HpchaError} from '../core/error.ts';
+import {HpchaError} from '../base/core/error.ts';
 
 const STANDARD_PATH = ['/usr/local/sbin', '/usr/sbin', '/sbin', '/usr/local/bin', '/usr/bin', '/bin'];
 

@@ -2,7 +2,7 @@
 
 import {mkdir, readdir, readFile, rename, stat, writeFile} from 'node:fs/promises';
 import {dirname, join} from 'node:path';
-import {HpchaError} from '../core/error.ts';
+import {HpchaError} from '../base/core/error.ts';
 import {powerOn} from './boot.ts';
 import {hostOf, isOn, type LabContext, pathsOfHost} from './context.ts';
 import {assertRoomFor} from './disk-space.ts';

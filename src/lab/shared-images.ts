@@ -2,8 +2,8 @@
 
 import {mkdir, readdir} from 'node:fs/promises';
 import {join} from 'node:path';
-import {hostMirrors} from '../bundle/apt-sources.ts';
-import {HpchaError} from '../core/error.ts';
+import {HpchaError} from '../base/core/error.ts';
+import {hostMirrors} from '../engine/bundle/apt-sources.ts';
 import {ensureBase} from './base.ts';
 import {type Kind, sameKind} from './base-recipe.ts';
 import {isOn} from './context.ts';

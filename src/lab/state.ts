@@ -2,7 +2,7 @@
 
 import {mkdir, readdir, readFile, rename, writeFile} from 'node:fs/promises';
 import {dirname} from 'node:path';
-import {HpchaError} from '../core/error.ts';
+import {HpchaError} from '../base/core/error.ts';
 import type {Kind} from './base-recipe.ts';
 import type {ProcessIdentity} from './host-process.ts';
 import {isMissing} from './missing.ts';

@@ -1,6 +1,6 @@
 // Chooses the lowest subnet 10.77.K.0/24 that neither another lab nor the local machine uses.
 
-import {HpchaError} from '../core/error.ts';
+import {HpchaError} from '../base/core/error.ts';
 import {localLink, subnetPrefix} from './naming.ts';
 
 /** What the local machine already uses: IPv4 networks in CIDR form, interface names and namespace names. */

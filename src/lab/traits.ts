@@ -1,7 +1,7 @@
 // Traits are the ways in which a lab host can differ from plain Debian. `ubuntu` selects most of them.
 
 import {programText} from '../assets.ts';
-import {HpchaError} from '../core/error.ts';
+import {HpchaError} from '../base/core/error.ts';
 
 export type RecipeFile = {readonly path: string; readonly content: string; readonly mode: number};
 

@@ -3,8 +3,8 @@
 import {copyFile, mkdir, readdir, rename, rm} from 'node:fs/promises';
 import {dirname, join} from 'node:path';
 import {programText} from '../assets.ts';
-import {hostMirrors} from '../bundle/apt-sources.ts';
-import {findDistribution, isOptionalPackage, type PackageSet} from '../core/distribution.ts';
+import {findDistribution, isOptionalPackage, type PackageSet} from '../base/core/distribution.ts';
+import {hostMirrors} from '../engine/bundle/apt-sources.ts';
 import {DEBOOTSTRAP_MS} from './base.ts';
 import type {LabContext} from './context.ts';
 import {DISK_BYTES} from './disk.ts';

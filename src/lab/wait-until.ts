@@ -1,7 +1,7 @@
 // Polls a condition until it holds.
 
 import {setTimeout as delay} from 'node:timers/promises';
-import {HpchaError} from '../core/error.ts';
+import {HpchaError} from '../base/core/error.ts';
 
 export type WaitOptions = {
   readonly what: string;

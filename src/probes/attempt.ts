@@ -1,8 +1,8 @@
 // Runs one read under its timeout and turns the outcome into a Reading. Any failure becomes `lost`, never a value.
 
-import {HpchaError, toHpchaError} from '../core/error.ts';
-import type {Instant, Reading} from '../core/reading.ts';
-import {t} from '../text/phrases.ts';
+import {HpchaError, toHpchaError} from '../base/core/error.ts';
+import type {Instant, Reading} from '../base/core/reading.ts';
+import {t} from '../base/text/phrases.ts';
 
 export type AttemptOptions = {
   readonly where: string;

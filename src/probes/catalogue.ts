@@ -1,10 +1,10 @@
 // The closed catalogue of every command that a probe may run on a host, and the sudoers file that allows them.
 
-import type {ClusterConfig} from '../config/schema.ts';
-import type {Argv} from '../core/argv.ts';
-import type {ReadCommand} from '../core/read-command.ts';
-import {generatedSecretPath} from '../core/secret.ts';
-import {services} from '../core/service.ts';
+import type {Argv} from '../base/core/argv.ts';
+import type {ReadCommand} from '../base/core/read-command.ts';
+import {generatedSecretPath} from '../base/core/secret.ts';
+import {services} from '../base/core/service.ts';
+import type {ClusterConfig} from '../engine/config/schema.ts';
 import {historyCommand} from './history-command.ts';
 import {defineCommand} from './read-kit.ts';
 import {watchedServices} from './services.ts';

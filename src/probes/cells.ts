@@ -1,13 +1,13 @@
 // Builds the cells of the status table. A cell shows one service on one controller.
 
-import type {Presence} from '../cluster/presence.ts';
-import {presenceFromPeers} from '../cluster/presence.ts';
-import type {Finding} from '../core/finding.ts';
-import type {Message} from '../core/message.ts';
-import type {Instant, Reading} from '../core/reading.ts';
-import type {HostName, ServiceId} from '../core/service.ts';
-import type {Cell} from '../core/verdict.ts';
-import {word} from '../text/cells.ts';
+import type {Finding} from '../base/core/finding.ts';
+import type {Message} from '../base/core/message.ts';
+import type {Instant, Reading} from '../base/core/reading.ts';
+import type {HostName, ServiceId} from '../base/core/service.ts';
+import type {Cell} from '../base/core/verdict.ts';
+import {word} from '../base/text/cells.ts';
+import type {Presence} from '../engine/cluster/presence.ts';
+import {presenceFromPeers} from '../engine/cluster/presence.ts';
 import type {JudgeInput} from './judge-types.ts';
 import {worstLevelOn} from './service-judgement.ts';
 

@@ -1,10 +1,10 @@
 // Decides which probes to run again immediately after a line from a controller's change streams.
 
 import * as z from 'zod';
-import {jsonOrUndefined} from '../core/json.ts';
-import type {HostName} from '../core/service.ts';
-import {managedServices, serviceTable} from '../core/service.ts';
-import type {PerClusterProbe, PerHostProbe} from '../core/snapshot.ts';
+import {jsonOrUndefined} from '../base/core/json.ts';
+import type {HostName} from '../base/core/service.ts';
+import {managedServices, serviceTable} from '../base/core/service.ts';
+import type {PerClusterProbe, PerHostProbe} from '../base/core/snapshot.ts';
 
 /**
  * `everything` means that the cluster's topology is changing (a member is suspected, the VIP moves): all probes run.

@@ -1,8 +1,8 @@
 // Building blocks for the checks that plan steps wait for: result constructors and argument accessors.
 
-import type {Check, CheckResult} from '../core/check.ts';
-import type {Text} from '../core/message.ts';
-import type {RunCheck} from '../transport/host.ts';
+import type {Check, CheckResult} from '../base/core/check.ts';
+import type {Text} from '../base/core/message.ts';
+import type {RunCheck} from '../engine/transport/host.ts';
 
 export type CheckGroup = Readonly<Record<string, RunCheck>>;
 

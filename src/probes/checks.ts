@@ -1,9 +1,9 @@
 // The registry of all checks that a plan may name. A check that throws yields `unknown`, never `no`.
 
-import {toHpchaError} from '../core/error.ts';
-import {concat} from '../core/message.ts';
-import {services} from '../core/service.ts';
-import type {CheckRegistry, RunCheck} from '../transport/host.ts';
+import {toHpchaError} from '../base/core/error.ts';
+import {concat} from '../base/core/message.ts';
+import {services} from '../base/core/service.ts';
+import type {CheckRegistry, RunCheck} from '../engine/transport/host.ts';
 import type {CheckGroup} from './check-group.ts';
 import {unknown} from './check-group.ts';
 import {watchedServices} from './services.ts';

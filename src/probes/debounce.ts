@@ -1,7 +1,7 @@
 // Uses earlier snapshots to distinguish a lasting condition from a single bad sample
 // (docs/development/services.md#second-sample).
 
-import type {Snapshot} from '../core/snapshot.ts';
+import type {Snapshot} from '../base/core/snapshot.ts';
 import type {JudgeInput} from './judge-types.ts';
 
 /**

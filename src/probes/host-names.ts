@@ -1,11 +1,11 @@
 // Maps host names found in service configurations to controllers, by resolving them on the host that uses them.
 
-import {controllerNamed} from '../config/hosts.ts';
-import {replicationAddress} from '../config/networks.ts';
-import type {ClusterConfig, ControllerConfig} from '../config/schema.ts';
-import type {ReadCommand} from '../core/read-command.ts';
-import {shortName} from '../core/short-name.ts';
-import type {HostReader} from '../transport/host.ts';
+import type {ReadCommand} from '../base/core/read-command.ts';
+import {shortName} from '../base/core/short-name.ts';
+import {controllerNamed} from '../engine/config/hosts.ts';
+import {replicationAddress} from '../engine/config/networks.ts';
+import type {ClusterConfig, ControllerConfig} from '../engine/config/schema.ts';
+import type {HostReader} from '../engine/transport/host.ts';
 import {defineCommand} from './read-kit.ts';
 
 export function resolveCommand(name: string): ReadCommand {

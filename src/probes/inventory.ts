@@ -1,14 +1,14 @@
 // Reads the existing setup of a host that hpcha-tui did not deploy. Only `discover` and `adopt` use it. Requires root.
 
 import {posix} from 'node:path';
-import type {Argv} from '../core/argv.ts';
-import {unquoted} from '../core/config-syntax.ts';
-import {HpchaError, isHpchaError} from '../core/error.ts';
-import {adoptionDirectory, type InventoryFacts, type RedisFile} from '../core/facts/inventory.ts';
-import type {ReadCommand} from '../core/read-command.ts';
-import type {HostName} from '../core/service.ts';
-import {t} from '../text/phrases.ts';
-import type {HostReader} from '../transport/host.ts';
+import type {Argv} from '../base/core/argv.ts';
+import {unquoted} from '../base/core/config-syntax.ts';
+import {HpchaError, isHpchaError} from '../base/core/error.ts';
+import {adoptionDirectory, type InventoryFacts, type RedisFile} from '../base/core/facts/inventory.ts';
+import type {ReadCommand} from '../base/core/read-command.ts';
+import type {HostName} from '../base/core/service.ts';
+import {t} from '../base/text/phrases.ts';
+import type {HostReader} from '../engine/transport/host.ts';
 import {keepalivedConfCommand} from './keepalived/commands.ts';
 import {keepalivedInclude, vrrpInstances} from './keepalived/conf.ts';
 import {completeStdout, type IncludeOf, inReadingOrder, withIncludes} from './option-files.ts';

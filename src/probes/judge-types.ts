@@ -1,9 +1,9 @@
 // The input and output types of a service's judge: the pure function that turns readings into findings and a verdict.
 
-import type {ClusterConfig} from '../config/schema.ts';
-import type {Finding} from '../core/finding.ts';
-import type {Snapshot} from '../core/snapshot.ts';
-import type {ServiceVerdict} from '../core/verdict.ts';
+import type {Finding} from '../base/core/finding.ts';
+import type {Snapshot} from '../base/core/snapshot.ts';
+import type {ServiceVerdict} from '../base/core/verdict.ts';
+import type {ClusterConfig} from '../engine/config/schema.ts';
 
 export type JudgeInput = {
   readonly snapshot: Snapshot;

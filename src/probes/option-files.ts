@@ -1,9 +1,9 @@
 // Fetches configuration files with everything that they include, and orders their lines as their program reads them.
 
 import {posix} from 'node:path';
-import {matchesGlob} from '../core/glob.ts';
-import type {ReadCommand} from '../core/read-command.ts';
-import type {HostReader, ReadResult} from '../transport/host.ts';
+import {matchesGlob} from '../base/core/glob.ts';
+import type {ReadCommand} from '../base/core/read-command.ts';
+import type {HostReader, ReadResult} from '../engine/transport/host.ts';
 import {linesByFile} from './read-kit.ts';
 
 export type OptionFiles = ReadonlyMap<string, readonly string[]>;

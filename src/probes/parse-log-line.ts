@@ -1,9 +1,9 @@
 // Parses a line of `journalctl -o json`.
 
 import * as z from 'zod';
-import type {LogLine} from '../core/facts/log-line.ts';
-import {jsonOrUndefined} from '../core/json.ts';
-import type {HostName} from '../core/service.ts';
+import type {LogLine} from '../base/core/facts/log-line.ts';
+import {jsonOrUndefined} from '../base/core/json.ts';
+import type {HostName} from '../base/core/service.ts';
 
 /** Longer messages are truncated to bound memory use. */
 export const maxLogTextLength = 2000;

@@ -1,8 +1,8 @@
 // An abortable delay between the attempts of a probe or check.
 
 import {setTimeout as sleep} from 'node:timers/promises';
-import {HpchaError} from '../core/error.ts';
-import {t} from '../text/phrases.ts';
+import {HpchaError} from '../base/core/error.ts';
+import {t} from '../base/text/phrases.ts';
 
 /** Resolves after the delay. Rejects with `cancelled` if the signal aborts first. */
 export async function pause(milliseconds: number, signal: AbortSignal): Promise<void> {

@@ -1,11 +1,11 @@
 // Has the reachable controllers ping an unreachable one, to find out whether it is down or only cut off from us
 // (docs/development/services.md#evidence-from-peers).
 
-import type {ClusterConfig} from '../config/schema.ts';
-import type {ReachFacts} from '../core/facts/host.ts';
-import type {Reading} from '../core/reading.ts';
-import type {HostName} from '../core/service.ts';
-import type {HostReader} from '../transport/host.ts';
+import type {ReachFacts} from '../base/core/facts/host.ts';
+import type {Reading} from '../base/core/reading.ts';
+import type {HostName} from '../base/core/service.ts';
+import type {ClusterConfig} from '../engine/config/schema.ts';
+import type {HostReader} from '../engine/transport/host.ts';
 import {peerPingCommand} from './host/commands.ts';
 
 /** Two observers are enough, and more would only cost time. */

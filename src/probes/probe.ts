@@ -1,11 +1,11 @@
 // Defines probes. A probe reads one controller or the whole cluster under its own timeout; judges evaluate the result.
 
-import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../config/schema.ts';
-import type {GlusterFacts} from '../core/facts/gluster.ts';
-import type {Instant, Reading} from '../core/reading.ts';
-import type {HostName, ServiceId} from '../core/service.ts';
-import type {PerClusterFacts, PerClusterProbe, PerHostFacts, PerHostProbe, Snapshot} from '../core/snapshot.ts';
-import type {HostReader} from '../transport/host.ts';
+import type {GlusterFacts} from '../base/core/facts/gluster.ts';
+import type {Instant, Reading} from '../base/core/reading.ts';
+import type {HostName, ServiceId} from '../base/core/service.ts';
+import type {PerClusterFacts, PerClusterProbe, PerHostFacts, PerHostProbe, Snapshot} from '../base/core/snapshot.ts';
+import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../engine/config/schema.ts';
+import type {HostReader} from '../engine/transport/host.ts';
 
 type ProbeTiming = {
   /** The console's polling interval in milliseconds. 0 means on demand only. */

@@ -1,10 +1,10 @@
 // Tracks which hosts are reachable during one collection. If a host is unreachable, its other probes are cancelled.
 
-import {HpchaError} from '../core/error.ts';
-import type {ReadError, Reading} from '../core/reading.ts';
-import type {HostName} from '../core/service.ts';
-import type {PerHostProbe} from '../core/snapshot.ts';
-import {t} from '../text/phrases.ts';
+import {HpchaError} from '../base/core/error.ts';
+import type {ReadError, Reading} from '../base/core/reading.ts';
+import type {HostName} from '../base/core/service.ts';
+import type {PerHostProbe} from '../base/core/snapshot.ts';
+import {t} from '../base/text/phrases.ts';
 
 type Gate = {
   /** Cancels the attempt to reach the host. */

@@ -1,10 +1,10 @@
 // Defines the read commands of probes. Command names are stable, because sudoers files and evidence refer to them.
 
-import type {Argv} from '../core/argv.ts';
-import {HpchaError as Failure, type HpchaError} from '../core/error.ts';
-import type {ReadCommand} from '../core/read-command.ts';
-import {t} from '../text/phrases.ts';
-import type {Output, ReadResult} from '../transport/host.ts';
+import type {Argv} from '../base/core/argv.ts';
+import {HpchaError as Failure, type HpchaError} from '../base/core/error.ts';
+import type {ReadCommand} from '../base/core/read-command.ts';
+import {t} from '../base/text/phrases.ts';
+import type {Output, ReadResult} from '../engine/transport/host.ts';
 
 /** Long enough for a loaded controller, and short enough to notice a hung command within one refresh. */
 export const defaultTimeoutMs = 5_000;

@@ -1,12 +1,12 @@
 // Combines a service's cells and findings into its level and verdict.
 
-import type {Finding} from '../core/finding.ts';
-import type {CellLevel, Level} from '../core/level.ts';
-import {worstLevel} from '../core/level.ts';
-import type {Message} from '../core/message.ts';
-import type {HostName} from '../core/service.ts';
-import type {Cell} from '../core/verdict.ts';
-import {word} from '../text/cells.ts';
+import type {Finding} from '../base/core/finding.ts';
+import type {CellLevel, Level} from '../base/core/level.ts';
+import {worstLevel} from '../base/core/level.ts';
+import type {Message} from '../base/core/message.ts';
+import type {HostName} from '../base/core/service.ts';
+import type {Cell} from '../base/core/verdict.ts';
+import {word} from '../base/text/cells.ts';
 import type {ServiceJudgement} from './judge-types.ts';
 
 /** Returns the worst level among the findings about one host. `info` findings do not count. */

@@ -1,11 +1,17 @@
 // Lists the probe, judge, checks and commands of each service, and decides which probes run on which controller.
 
-import {isArbitrator} from '../cluster/mariadb.ts';
-import type {ClusterConfig, ControllerConfig} from '../config/schema.ts';
-import {siteMounts} from '../config/storage.ts';
-import type {ReadCommand} from '../core/read-command.ts';
-import {mapServices, type ServiceId} from '../core/service.ts';
-import {clusterProbes, type PerClusterProbe, type PerHostProbe, type ProbeId, polledProbes} from '../core/snapshot.ts';
+import type {ReadCommand} from '../base/core/read-command.ts';
+import {mapServices, type ServiceId} from '../base/core/service.ts';
+import {
+  clusterProbes,
+  type PerClusterProbe,
+  type PerHostProbe,
+  type ProbeId,
+  polledProbes,
+} from '../base/core/snapshot.ts';
+import {isArbitrator} from '../engine/cluster/mariadb.ts';
+import type {ClusterConfig, ControllerConfig} from '../engine/config/schema.ts';
+import {siteMounts} from '../engine/config/storage.ts';
 import type {CheckGroup} from './check-group.ts';
 import {glusterChecks} from './glusterfs/checks.ts';
 import {glusterCommands} from './glusterfs/commands.ts';

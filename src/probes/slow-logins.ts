@@ -2,8 +2,8 @@
 // would skip every host whose PAM or DNS setup is slow.
 
 import {setTimeout as sleep} from 'node:timers/promises';
-import {isHpchaError, isNoResponse} from '../core/error.ts';
-import type {HostReader} from '../transport/host.ts';
+import {isHpchaError, isNoResponse} from '../base/core/error.ts';
+import type {HostReader} from '../engine/transport/host.ts';
 
 /** A login that fails sooner than this was refused, and is not merely slow. */
 const slowAfterMs = 3500;

@@ -1,6 +1,6 @@
 // The commands that stream a controller's address changes, unit changes and systemd journal.
 
-import type {ReadCommand} from '../core/read-command.ts';
+import type {ReadCommand} from '../base/core/read-command.ts';
 import {managedUnits} from './host/commands.ts';
 import {defineCommand} from './read-kit.ts';
 

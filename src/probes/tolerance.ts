@@ -1,9 +1,9 @@
 // Computes the cluster's fault tolerance: how many more controllers may fail abruptly now
 // (docs/development/services.md#fault-tolerance).
 
-import type {ServiceId} from '../core/service.ts';
-import {essentialServices, majorityOf} from '../core/service.ts';
-import type {ServiceVerdict} from '../core/verdict.ts';
+import type {ServiceId} from '../base/core/service.ts';
+import {essentialServices, majorityOf} from '../base/core/service.ts';
+import type {ServiceVerdict} from '../base/core/verdict.ts';
 
 /**
  * Returns the lowest fault tolerance among the deployed services. Returns null if none is deployed or the tolerance of

@@ -1,10 +1,10 @@
 // Wraps a reader to merge concurrent unit queries into one `systemctl show`, and to apply configured unit names.
 
-import type {ClusterConfig} from '../config/schema.ts';
-import {HpchaError} from '../core/error.ts';
-import type {ReadCommand} from '../core/read-command.ts';
-import {t} from '../text/phrases.ts';
-import type {HostReader, ReadResult} from '../transport/host.ts';
+import {HpchaError} from '../base/core/error.ts';
+import type {ReadCommand} from '../base/core/read-command.ts';
+import {t} from '../base/text/phrases.ts';
+import type {ClusterConfig} from '../engine/config/schema.ts';
+import type {HostReader, ReadResult} from '../engine/transport/host.ts';
 import {unitShowCommand} from './units.ts';
 
 const separator = '--';

@@ -1,9 +1,9 @@
 // Builds and parses one `systemctl show` for several units.
 
-import {HpchaError} from '../core/error.ts';
-import type {UnitFacts} from '../core/facts/host.ts';
-import type {ReadCommand} from '../core/read-command.ts';
-import {t} from '../text/phrases.ts';
+import {HpchaError} from '../base/core/error.ts';
+import type {UnitFacts} from '../base/core/facts/host.ts';
+import type {ReadCommand} from '../base/core/read-command.ts';
+import {t} from '../base/text/phrases.ts';
 
 const properties = ['Id', 'LoadState', 'ActiveState', 'SubState', 'MainPID', 'NRestarts', 'UnitFileState'] as const;
 

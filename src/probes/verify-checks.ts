@@ -1,9 +1,9 @@
 // The checks of phase 7, which verify that data written on one controller is the same on the others.
 
-import type {Check, CheckResult} from '../core/check.ts';
-import {isHpchaError} from '../core/error.ts';
-import {t} from '../text/phrases.ts';
-import type {CheckContext} from '../transport/host.ts';
+import type {Check, CheckResult} from '../base/core/check.ts';
+import {isHpchaError} from '../base/core/error.ts';
+import {t} from '../base/text/phrases.ts';
+import type {CheckContext} from '../engine/transport/host.ts';
 import type {CheckGroup} from './check-group.ts';
 import {holds, listArg, textArg} from './check-group.ts';
 

@@ -1,7 +1,7 @@
 // The dialog that acknowledges an alert with a comment.
 
-import {alertsRaisedTogether} from '../state/alerts.ts';
-import type {AcknowledgeLayer} from '../state/layers.ts';
+import {alertsRaisedTogether} from '../terminal/state/alerts.ts';
+import type {AcknowledgeLayer} from '../terminal/state/layers.ts';
 import {frameCost, frameRows, type Row, span} from './kit/row.ts';
 import {wrap} from './kit/text-width.ts';
 import type {Page, PageContext} from './page.ts';

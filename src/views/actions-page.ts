@@ -1,12 +1,12 @@
 // The action menu, and the dialogs for an action's options: a choice from a list, or a text.
 
-import type {ActionField, ActionForm} from '../core/action-form.ts';
-import type {Message} from '../core/message.ts';
-import type {Danger} from '../core/plan.ts';
-import {actionMenu, type MenuGroup} from '../state/action-menu.ts';
-import type {ConsoleState} from '../state/console-state.ts';
-import type {FieldLayer, LayerOf} from '../state/layers.ts';
-import {choiceItems, promptedField, requestForm} from '../state/reduce-action.ts';
+import type {ActionField, ActionForm} from '../base/core/action-form.ts';
+import type {Message} from '../base/core/message.ts';
+import type {Danger} from '../base/core/plan.ts';
+import {actionMenu, type MenuGroup} from '../terminal/state/action-menu.ts';
+import type {ConsoleState} from '../terminal/state/console-state.ts';
+import type {FieldLayer, LayerOf} from '../terminal/state/layers.ts';
+import {choiceItems, promptedField, requestForm} from '../terminal/state/reduce-action.ts';
 import {toAscii} from './kit/glyphs.ts';
 import {filteredList, type ListEntry} from './kit/list.ts';
 import {cell, frameCost, frameRows, type Row, span, spread} from './kit/row.ts';

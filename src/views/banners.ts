@@ -1,7 +1,7 @@
 // The banners above the matrix: maintenance, the cluster lock, pending restarts and leftovers of a drill.
 
-import type {Finding} from '../core/finding.ts';
-import type {ConsoleState} from '../state/console-state.ts';
+import type {Finding} from '../base/core/finding.ts';
+import type {ConsoleState} from '../terminal/state/console-state.ts';
 import {findingSentence} from './kit/finding-rows.ts';
 import {type Row, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';

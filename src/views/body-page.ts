@@ -1,6 +1,6 @@
 // Chooses the page to draw for the top layer.
 
-import {topLayer} from '../state/console-state.ts';
+import {topLayer} from '../terminal/state/console-state.ts';
 import {acknowledgePage} from './acknowledge-page.ts';
 import {actionsPage, choosePage, fieldPage} from './actions-page.ts';
 import {commandsPage} from './commands-page.ts';

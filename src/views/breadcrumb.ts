@@ -1,8 +1,8 @@
 // The breadcrumb line below the header.
 
-import {countOpenAlerts} from '../state/alerts.ts';
-import {type ConsoleState, topLayer} from '../state/console-state.ts';
-import type {Layer} from '../state/layers.ts';
+import {countOpenAlerts} from '../terminal/state/alerts.ts';
+import {type ConsoleState, topLayer} from '../terminal/state/console-state.ts';
+import type {Layer} from '../terminal/state/layers.ts';
 import {type Row, rowWidth, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 

@@ -1,9 +1,9 @@
 // The page that lists the command behind each step of a run, with its rollback if it has one.
 
-import type {Step} from '../core/plan.ts';
-import {formatDuration} from '../core/quantity.ts';
-import type {LayerOf} from '../state/layers.ts';
-import type {RunView} from '../state/run-view.ts';
+import type {Step} from '../base/core/plan.ts';
+import {formatDuration} from '../base/core/quantity.ts';
+import type {LayerOf} from '../terminal/state/layers.ts';
+import type {RunView} from '../terminal/state/run-view.ts';
 import {cell, type Row, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {wrap} from './kit/text-width.ts';

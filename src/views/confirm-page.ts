@@ -1,10 +1,10 @@
 // The dialog in which the operator confirms a plan by typing a name and a reason.
 
-import type {Plan} from '../core/plan.ts';
-import type {ConsoleState} from '../state/console-state.ts';
-import type {ConfirmLayer} from '../state/layers.ts';
-import {nameToType, planBeneath} from '../state/reduce-confirmation.ts';
-import {planOf} from '../state/reduce-plan.ts';
+import type {Plan} from '../base/core/plan.ts';
+import type {ConsoleState} from '../terminal/state/console-state.ts';
+import type {ConfirmLayer} from '../terminal/state/layers.ts';
+import {nameToType, planBeneath} from '../terminal/state/reduce-confirmation.ts';
+import {planOf} from '../terminal/state/reduce-plan.ts';
 import {cell, frameCost, frameRows, type Row, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {widthOf, wrap} from './kit/text-width.ts';

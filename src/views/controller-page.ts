@@ -1,16 +1,16 @@
 // The page of one controller: its findings, a summary of each service, and the service tables for this host alone.
 
-import {type HostName, type ServiceId, services} from '../core/service.ts';
-import {readingOf} from '../core/snapshot.ts';
-import type {ServiceVerdict} from '../core/verdict.ts';
-import type {ConsoleState} from '../state/console-state.ts';
-import {indexOfItem} from '../state/cursor.ts';
-import {cellKey, displayedAge} from '../state/last-seen.ts';
-import type {LayerOf} from '../state/layers.ts';
-import {matchesFilter} from '../state/list-order.ts';
-import {listedFindings} from '../state/lists.ts';
-import {readingItem} from '../state/reading-items.ts';
-import {displayedFactKeys} from '../text/console/hidden-facts.ts';
+import {type HostName, type ServiceId, services} from '../base/core/service.ts';
+import {readingOf} from '../base/core/snapshot.ts';
+import type {ServiceVerdict} from '../base/core/verdict.ts';
+import {displayedFactKeys} from '../base/text/console/hidden-facts.ts';
+import type {ConsoleState} from '../terminal/state/console-state.ts';
+import {indexOfItem} from '../terminal/state/cursor.ts';
+import {cellKey, displayedAge} from '../terminal/state/last-seen.ts';
+import type {LayerOf} from '../terminal/state/layers.ts';
+import {matchesFilter} from '../terminal/state/list-order.ts';
+import {listedFindings} from '../terminal/state/lists.ts';
+import {readingItem} from '../terminal/state/reading-items.ts';
 import {findingRows} from './kit/finding-rows.ts';
 import {windowRows} from './kit/list.ts';
 import {cell, fitRow, type Row, ruleRow, span, spread} from './kit/row.ts';

@@ -1,9 +1,9 @@
 // The drill page: its progress, the time until the automatic revert, and one timeline per service or canary stream.
 
-import type {LiveDrill} from '../core/drill/live-drill.ts';
-import {type LiveTimeline, liveTimeline} from '../core/drill/live-timeline.ts';
-import type {LayerOf} from '../state/layers.ts';
-import {isInProgress} from '../state/run-view.ts';
+import type {LiveDrill} from '../base/core/drill/live-drill.ts';
+import {type LiveTimeline, liveTimeline} from '../base/core/drill/live-timeline.ts';
+import type {LayerOf} from '../terminal/state/layers.ts';
+import {isInProgress} from '../terminal/state/run-view.ts';
 import {drillHead, drillTail} from './drill-status.ts';
 import {headRow, legendRow, marksRow, timelineRow, timelineWidth} from './drill-timeline.ts';
 import {type Row, ruleRow, type Size, span} from './kit/row.ts';

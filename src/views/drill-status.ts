@@ -1,9 +1,9 @@
 // The lines above and below the timeline of a drill: its state, the automatic revert, and its result.
 
-import {type DrillState, drillStates} from '../core/drill/drill.ts';
-import type {LiveDrill} from '../core/drill/live-drill.ts';
-import {formatSeconds} from '../core/quantity.ts';
-import {isInProgress, type RunView} from '../state/run-view.ts';
+import {type DrillState, drillStates} from '../base/core/drill/drill.ts';
+import type {LiveDrill} from '../base/core/drill/live-drill.ts';
+import {formatSeconds} from '../base/core/quantity.ts';
+import {isInProgress, type RunView} from '../terminal/state/run-view.ts';
 import {type Row, rowWidth, type Span, span, spread} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {wrap} from './kit/text-width.ts';

@@ -1,9 +1,9 @@
 // The rows of a drill's timeline: one per canary stream or service, the fault and restore marks, and the legend.
 
-import type {DrillSpec} from '../core/drill/drill.ts';
-import type {LiveRow, LiveTimeline} from '../core/drill/live-timeline.ts';
-import type {SliceKind} from '../core/drill/timeline.ts';
-import {formatDuration, formatSeconds} from '../core/quantity.ts';
+import type {DrillSpec} from '../base/core/drill/drill.ts';
+import type {LiveRow, LiveTimeline} from '../base/core/drill/live-timeline.ts';
+import type {SliceKind} from '../base/core/drill/timeline.ts';
+import {formatDuration, formatSeconds} from '../base/core/quantity.ts';
 import {cell, type Row, type Span, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import type {Tone} from './kit/theme.ts';

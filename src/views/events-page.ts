@@ -1,13 +1,13 @@
 // The events page: unacknowledged alerts first, then all other events.
 
-import {compareLevels, type FindingLevel} from '../core/level.ts';
-import {formatClock} from '../core/quantity.ts';
-import type {Instant} from '../core/reading.ts';
-import {type Alert, countOpenAlerts, isUnacknowledged} from '../state/alerts.ts';
-import type {ConsoleState} from '../state/console-state.ts';
-import type {FeedEntry} from '../state/feed.ts';
-import type {LayerOf} from '../state/layers.ts';
-import {currentSortOrder} from '../state/list-order.ts';
+import {compareLevels, type FindingLevel} from '../base/core/level.ts';
+import {formatClock} from '../base/core/quantity.ts';
+import type {Instant} from '../base/core/reading.ts';
+import {type Alert, countOpenAlerts, isUnacknowledged} from '../terminal/state/alerts.ts';
+import type {ConsoleState} from '../terminal/state/console-state.ts';
+import type {FeedEntry} from '../terminal/state/feed.ts';
+import type {LayerOf} from '../terminal/state/layers.ts';
+import {currentSortOrder} from '../terminal/state/list-order.ts';
 import {feedRow} from './kit/feed-rows.ts';
 import {filteredList, type ListEntry} from './kit/list.ts';
 import {cell, type Row, ruleRow, span, spread} from './kit/row.ts';

@@ -1,14 +1,14 @@
 // The details of a finding, with its rule and the raw probe output, so that the operator can verify it.
 
-import type {Finding} from '../core/finding.ts';
-import {formatAge} from '../core/quantity.ts';
-import type {ConsoleState} from '../state/console-state.ts';
-import type {LayerOf} from '../state/layers.ts';
-import {findSameFinding} from '../state/lists.ts';
-import {readingOfFinding} from '../state/reading-items.ts';
-import {advice} from '../text/advice.ts';
-import {catalogue} from '../text/findings.ts';
-import {rulesPage, ruleText} from '../text/rules.ts';
+import type {Finding} from '../base/core/finding.ts';
+import {formatAge} from '../base/core/quantity.ts';
+import {advice} from '../base/text/advice.ts';
+import {catalogue} from '../base/text/findings.ts';
+import {rulesPage, ruleText} from '../base/text/rules.ts';
+import type {ConsoleState} from '../terminal/state/console-state.ts';
+import type {LayerOf} from '../terminal/state/layers.ts';
+import {findSameFinding} from '../terminal/state/lists.ts';
+import {readingOfFinding} from '../terminal/state/reading-items.ts';
 import {findingSentence, remedyText} from './kit/finding-rows.ts';
 import {cell, type Row, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';

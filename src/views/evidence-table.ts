@@ -1,6 +1,6 @@
 // The table of candidates that a plan or a refusal is based on, so that the operator can verify the decision.
 
-import type {EvidenceTable} from '../core/plan.ts';
+import type {EvidenceTable} from '../base/core/plan.ts';
 import {cell, type Row, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {clean, widthOf, wrap} from './kit/text-width.ts';

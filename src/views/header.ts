@@ -1,8 +1,8 @@
 // The two header lines: health, fault tolerance and mode, then the VIP owner and the host counts.
 
-import type {Judgement} from '../core/verdict.ts';
-import {locateVip} from '../core/vip-location.ts';
-import type {ConsoleState} from '../state/console-state.ts';
+import type {Judgement} from '../base/core/verdict.ts';
+import {locateVip} from '../base/core/vip-location.ts';
+import type {ConsoleState} from '../terminal/state/console-state.ts';
 import {cell, type Row, rowWidth, type Span, span, spread} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {widthOf} from './kit/text-width.ts';

@@ -1,12 +1,12 @@
 // The key help, generated from the command table. It starts with the keys of the page from which it was opened, then
 // lists the global keys that work on that page, and ends with the keys of the other pages.
 
-import {type Scope, scopes} from '../core/command.ts';
-import {type CommandEntry, commandsIn, commandTable} from '../keys/command-table.ts';
-import {keyName} from '../keys/key-press.ts';
-import {keyTextId} from '../keys/key-text.ts';
-import type {LayerOf} from '../state/layers.ts';
-import {matchesFilter} from '../state/list-order.ts';
+import {type Scope, scopes} from '../base/core/command.ts';
+import {type CommandEntry, commandsIn, commandTable} from '../terminal/keys/command-table.ts';
+import {keyName} from '../terminal/keys/key-press.ts';
+import {keyTextId} from '../terminal/keys/key-text.ts';
+import type {LayerOf} from '../terminal/state/layers.ts';
+import {matchesFilter} from '../terminal/state/list-order.ts';
 import {cell, type Row, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {type Page, type PageContext, textPage} from './page.ts';

@@ -1,15 +1,15 @@
 // The hints line at the bottom of the screen, which lists the keys that currently work.
 
-import type {Scope} from '../core/command.ts';
-import type {Finding} from '../core/finding.ts';
-import {type CommandEntry, commandsIn} from '../keys/command-table.ts';
-import {keyName} from '../keys/key-press.ts';
-import {keyTextId} from '../keys/key-text.ts';
-import {type ConsoleState, topLayer} from '../state/console-state.ts';
-import type {Layer, PlanLayer} from '../state/layers.ts';
-import {findingsOnTop} from '../state/lists.ts';
-import {planOf} from '../state/reduce-plan.ts';
-import {isInProgress} from '../state/run-view.ts';
+import type {Scope} from '../base/core/command.ts';
+import type {Finding} from '../base/core/finding.ts';
+import {type CommandEntry, commandsIn} from '../terminal/keys/command-table.ts';
+import {keyName} from '../terminal/keys/key-press.ts';
+import {keyTextId} from '../terminal/keys/key-text.ts';
+import {type ConsoleState, topLayer} from '../terminal/state/console-state.ts';
+import type {Layer, PlanLayer} from '../terminal/state/layers.ts';
+import {findingsOnTop} from '../terminal/state/lists.ts';
+import {planOf} from '../terminal/state/reduce-plan.ts';
+import {isInProgress} from '../terminal/state/run-view.ts';
 import {type Row, rowWidth, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {promptRow} from './prompt-line.ts';

@@ -1,16 +1,16 @@
 // The list of incidents, and the page of one incident with its findings and its report.
 
-import type {Finding} from '../core/finding.ts';
-import {currentStage, type Incident, incidentKey, isPlannedIncident} from '../core/incident.ts';
-import {distinctIncidents} from '../incidents/merge-history.ts';
-import {reportSections, summaryLine} from '../incidents/report.ts';
-import type {ReportLocale} from '../incidents/summary.ts';
-import {consequencesOf, incidentSummary} from '../incidents/summary.ts';
-import type {ConsoleState} from '../state/console-state.ts';
-import type {Cursor, LayerOf} from '../state/layers.ts';
-import {listedFindings} from '../state/lists.ts';
-import {verbatim} from '../text/cells.ts';
-import {incidentText} from '../text/incidents.ts';
+import type {Finding} from '../base/core/finding.ts';
+import {currentStage, type Incident, incidentKey, isPlannedIncident} from '../base/core/incident.ts';
+import {verbatim} from '../base/text/cells.ts';
+import {incidentText} from '../base/text/incidents.ts';
+import {distinctIncidents} from '../engine/incidents/merge-history.ts';
+import {reportSections, summaryLine} from '../engine/incidents/report.ts';
+import type {ReportLocale} from '../engine/incidents/summary.ts';
+import {consequencesOf, incidentSummary} from '../engine/incidents/summary.ts';
+import type {ConsoleState} from '../terminal/state/console-state.ts';
+import type {Cursor, LayerOf} from '../terminal/state/layers.ts';
+import {listedFindings} from '../terminal/state/lists.ts';
 import {findingRows, findingSentence} from './kit/finding-rows.ts';
 import type {ListEntry} from './kit/list.ts';
 import {filteredList} from './kit/list.ts';

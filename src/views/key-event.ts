@@ -1,11 +1,11 @@
 // Turns a key press into an event for the reducer.
 
-import type {Instant} from '../core/reading.ts';
-import {findCommand, takesText} from '../keys/command-table.ts';
-import type {KeyPress} from '../keys/key-press.ts';
-import type {ConsoleEvent, Extent} from '../state/console-event.ts';
-import type {ConsoleState} from '../state/console-state.ts';
-import {keyScope} from '../state/prompt.ts';
+import type {Instant} from '../base/core/reading.ts';
+import {findCommand, takesText} from '../terminal/keys/command-table.ts';
+import type {KeyPress} from '../terminal/keys/key-press.ts';
+import type {ConsoleEvent, Extent} from '../terminal/state/console-event.ts';
+import type {ConsoleState} from '../terminal/state/console-state.ts';
+import {keyScope} from '../terminal/state/prompt.ts';
 import {bodyPage} from './body-page.ts';
 import type {Style} from './kit/style.ts';
 import {screenLayout} from './layout.ts';

@@ -1,10 +1,10 @@
 // The log page: the merged log of all controllers, with the newest line at the bottom and colours by severity.
 
-import {type LogLine, priorityNames} from '../core/facts/log-line.ts';
-import {formatClock} from '../core/quantity.ts';
-import type {ConsoleState} from '../state/console-state.ts';
-import type {LogsLayer} from '../state/layers.ts';
-import {matchingLines} from '../state/log-filter.ts';
+import {type LogLine, priorityNames} from '../base/core/facts/log-line.ts';
+import {formatClock} from '../base/core/quantity.ts';
+import type {ConsoleState} from '../terminal/state/console-state.ts';
+import type {LogsLayer} from '../terminal/state/layers.ts';
+import {matchingLines} from '../terminal/state/log-filter.ts';
 import {cell, type Row, type Span, span, spread} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {wrap} from './kit/text-width.ts';

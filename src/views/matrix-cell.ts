@@ -1,10 +1,10 @@
 // One cell of the matrix: its symbol and label, and its age if it is stale.
 
-import type {Message} from '../core/message.ts';
-import {formatAge} from '../core/quantity.ts';
-import type {Instant} from '../core/reading.ts';
-import type {Cell} from '../core/verdict.ts';
-import {displayedAge} from '../state/last-seen.ts';
+import type {Message} from '../base/core/message.ts';
+import {formatAge} from '../base/core/quantity.ts';
+import type {Instant} from '../base/core/reading.ts';
+import type {Cell} from '../base/core/verdict.ts';
+import {displayedAge} from '../terminal/state/last-seen.ts';
 import {fitRow, type Row, rowWidth, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {widthOf} from './kit/text-width.ts';

@@ -1,9 +1,9 @@
 // The matrix of the overview: one row per service, one column per controller, and each service's fault tolerance.
 
-import {type HostName, type ServiceId, services} from '../core/service.ts';
-import type {Cell, ServiceVerdict} from '../core/verdict.ts';
-import type {ConsoleState} from '../state/console-state.ts';
-import {cellKey} from '../state/last-seen.ts';
+import {type HostName, type ServiceId, services} from '../base/core/service.ts';
+import type {Cell, ServiceVerdict} from '../base/core/verdict.ts';
+import type {ConsoleState} from '../terminal/state/console-state.ts';
+import {cellKey} from '../terminal/state/last-seen.ts';
 import {cell, type Row, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {widthOf} from './kit/text-width.ts';

@@ -2,11 +2,11 @@
 
 import {render, useApp, useInput, usePaste} from 'ink';
 import {type ReactNode, useEffect, useState, useSyncExternalStore} from 'react';
-import type {Language} from '../core/message.ts';
-import type {Instant} from '../core/reading.ts';
-import type {ThemeName} from '../core/theme-name.ts';
-import {isUnmarkedPaste, readKeys} from '../keys/key-press.ts';
-import type {Store} from '../state/store.ts';
+import type {Language} from '../base/core/message.ts';
+import type {Instant} from '../base/core/reading.ts';
+import type {ThemeName} from '../base/core/theme-name.ts';
+import {isUnmarkedPaste, readKeys} from '../terminal/keys/key-press.ts';
+import type {Store} from '../terminal/state/store.ts';
 import {eventOfPress} from './key-event.ts';
 import type {GlyphSetName} from './kit/glyphs.ts';
 import {makeStyle, type Style} from './kit/style.ts';

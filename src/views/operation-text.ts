@@ -1,8 +1,8 @@
 // Describes an operation, in one line and in full.
 
-import {quoteArgv} from '../core/argv.ts';
-import type {Operation, RedisArgument} from '../core/operation.ts';
-import {maskContent} from '../core/secret.ts';
+import {quoteArgv} from '../base/core/argv.ts';
+import type {Operation, RedisArgument} from '../base/core/operation.ts';
+import {maskContent} from '../base/core/secret.ts';
 
 /** The kind of the operation and its target, in one line. */
 export function operationLine(operation: Operation): string {

@@ -1,6 +1,6 @@
 // The service details on a large overview: bricks, Galera rejoin, Sentinels, VIP changes, nodes, jobs and disks.
 
-import type {ConsoleState} from '../state/console-state.ts';
+import type {ConsoleState} from '../terminal/state/console-state.ts';
 import type {Row, Size} from './kit/row.ts';
 import {type Section, sectionRows} from './kit/sections.ts';
 import type {Style} from './kit/style.ts';

@@ -1,11 +1,11 @@
 // The overview, which is the first page: the matrix, the findings by severity, and the latest events.
 
-import {formatClock} from '../core/quantity.ts';
-import {services} from '../core/service.ts';
-import {type ConsoleState, topLayer} from '../state/console-state.ts';
-import {indexOfItem} from '../state/cursor.ts';
-import {listedFindings} from '../state/lists.ts';
-import {isLargeOverview, wideColumns} from '../state/visible-change.ts';
+import {formatClock} from '../base/core/quantity.ts';
+import {services} from '../base/core/service.ts';
+import {type ConsoleState, topLayer} from '../terminal/state/console-state.ts';
+import {indexOfItem} from '../terminal/state/cursor.ts';
+import {listedFindings} from '../terminal/state/lists.ts';
+import {isLargeOverview, wideColumns} from '../terminal/state/visible-change.ts';
 import {bannerRows} from './banners.ts';
 import {rootCauseSentence} from './incidents-page.ts';
 import {feedRow} from './kit/feed-rows.ts';

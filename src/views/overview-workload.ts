@@ -1,13 +1,13 @@
 // The workload on a large overview: the queue, the nodes, their use over time, and the fullest file systems. It is drawn
 // from the probes' summaries, so the overview never queries Slurm for jobs.
 
-import type {SlurmClusterFacts} from '../core/facts/slurm.ts';
-import {formatBytes, formatCount} from '../core/quantity.ts';
-import {readingValue} from '../core/reading.ts';
-import type {Snapshot} from '../core/snapshot.ts';
-import {conditionOf, type NodeCondition, nodeConditions} from '../core/workload.ts';
-import type {ConsoleState} from '../state/console-state.ts';
-import {newestOf, points, seriesOf} from '../state/series.ts';
+import type {SlurmClusterFacts} from '../base/core/facts/slurm.ts';
+import {formatBytes, formatCount} from '../base/core/quantity.ts';
+import {readingValue} from '../base/core/reading.ts';
+import type {Snapshot} from '../base/core/snapshot.ts';
+import {conditionOf, type NodeCondition, nodeConditions} from '../base/core/workload.ts';
+import type {ConsoleState} from '../terminal/state/console-state.ts';
+import {newestOf, points, seriesOf} from '../terminal/state/series.ts';
 import {cell, type Row, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {bar, sparkline} from './services/sparkline.ts';

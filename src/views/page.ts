@@ -1,6 +1,6 @@
 // A page is what one layer draws in the body of the screen, with the range of its cursor.
 
-import type {ConsoleState} from '../state/console-state.ts';
+import type {ConsoleState} from '../terminal/state/console-state.ts';
 import type {Row, Size} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 

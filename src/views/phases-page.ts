@@ -1,7 +1,7 @@
 // The dialog for choosing a range of setup phases.
 
-import {indexOfItem} from '../state/cursor.ts';
-import type {LayerOf} from '../state/layers.ts';
+import {indexOfItem} from '../terminal/state/cursor.ts';
+import type {LayerOf} from '../terminal/state/layers.ts';
 import {toAscii} from './kit/glyphs.ts';
 import {windowRows} from './kit/list.ts';
 import {cell, frameCost, frameRows, type Row, span} from './kit/row.ts';

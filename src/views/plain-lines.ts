@@ -1,8 +1,8 @@
 // The console as plain lines for a screen reader: the changes between two states, and pages without frames or padding.
 
-import {type ConsoleState, topLayer} from '../state/console-state.ts';
-import {findingsOnTop, keyFindings} from '../state/lists.ts';
-import {findingText} from '../text/findings.ts';
+import {findingText} from '../base/text/findings.ts';
+import {type ConsoleState, topLayer} from '../terminal/state/console-state.ts';
+import {findingsOnTop, keyFindings} from '../terminal/state/lists.ts';
 import {bodyPage} from './body-page.ts';
 import {layerName} from './breadcrumb.ts';
 import {headerRows} from './header.ts';

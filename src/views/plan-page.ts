@@ -1,14 +1,14 @@
 // The plan page. It shows a plan with its risk, its steps and how to run it, or the reasons for a refusal.
 
-import type {Finding} from '../core/finding.ts';
-import type {Plan, PlanResult, Step} from '../core/plan.ts';
-import {formatAge} from '../core/quantity.ts';
-import type {StepPreview} from '../state/console-deps.ts';
-import {indexOfItem} from '../state/cursor.ts';
-import type {PlanLayer} from '../state/layers.ts';
-import {type KeyedFinding, keyFindings} from '../state/lists.ts';
-import {planOf} from '../state/reduce-plan.ts';
-import {nextStep} from '../text/advice.ts';
+import type {Finding} from '../base/core/finding.ts';
+import type {Plan, PlanResult, Step} from '../base/core/plan.ts';
+import {formatAge} from '../base/core/quantity.ts';
+import {nextStep} from '../base/text/advice.ts';
+import type {StepPreview} from '../terminal/state/console-deps.ts';
+import {indexOfItem} from '../terminal/state/cursor.ts';
+import type {PlanLayer} from '../terminal/state/layers.ts';
+import {type KeyedFinding, keyFindings} from '../terminal/state/lists.ts';
+import {planOf} from '../terminal/state/reduce-plan.ts';
 import {tableRows} from './evidence-table.ts';
 import {findingRows} from './kit/finding-rows.ts';
 import {filteredList, windowRows} from './kit/list.ts';

@@ -1,8 +1,8 @@
 // Draws the commands of a probe, each with its time, its duration and its raw output.
 
-import {formatAge, formatClock, formatDuration} from '../core/quantity.ts';
-import type {CommandExchange} from '../core/read-command.ts';
-import type {ConsoleState} from '../state/console-state.ts';
+import {formatAge, formatClock, formatDuration} from '../base/core/quantity.ts';
+import type {CommandExchange} from '../base/core/read-command.ts';
+import type {ConsoleState} from '../terminal/state/console-state.ts';
 import {type Row, rowWidth, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {wrap} from './kit/text-width.ts';

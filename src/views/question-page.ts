@@ -1,7 +1,7 @@
 // The yes/no dialogs: entering operate mode, and cancelling, following or quitting during a run.
 
-import type {LayerOf} from '../state/layers.ts';
-import type {UiTextId} from '../text/console.ts';
+import type {UiTextId} from '../base/text/console.ts';
+import type {LayerOf} from '../terminal/state/layers.ts';
 import {frameCost, frameRows, type Row, span} from './kit/row.ts';
 import {wrap} from './kit/text-width.ts';
 import type {Tone} from './kit/theme.ts';

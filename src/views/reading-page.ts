@@ -1,9 +1,9 @@
 // The details of one cell: its status, the result of its probe, its findings and the raw output.
 
-import {formatAge, formatClock, formatDuration} from '../core/quantity.ts';
-import {notAsked, type Reading} from '../core/reading.ts';
-import type {ConsoleState} from '../state/console-state.ts';
-import type {LayerOf, ReadingRef} from '../state/layers.ts';
+import {formatAge, formatClock, formatDuration} from '../base/core/quantity.ts';
+import {notAsked, type Reading} from '../base/core/reading.ts';
+import type {ConsoleState} from '../terminal/state/console-state.ts';
+import type {LayerOf, ReadingRef} from '../terminal/state/layers.ts';
 import {findingRows} from './kit/finding-rows.ts';
 import {type Row, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';

@@ -1,7 +1,7 @@
 // The top of the run page: state, progress, failures so far, and the current step of each host.
 
-import {formatDuration} from '../core/quantity.ts';
-import {countSteps, isInProgress, type RunView} from '../state/run-view.ts';
+import {formatDuration} from '../base/core/quantity.ts';
+import {countSteps, isInProgress, type RunView} from '../terminal/state/run-view.ts';
 import {cell, type Row, rowWidth, type Size, span, spread} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {wrap} from './kit/text-width.ts';

@@ -1,10 +1,10 @@
 // The run page: the progress of a run, the current step of each host, the failures, and the list of all steps.
 
-import type {Step} from '../core/plan.ts';
-import {formatDuration} from '../core/quantity.ts';
-import type {LayerOf} from '../state/layers.ts';
-import {keyFindings} from '../state/lists.ts';
-import type {RunView, StepView} from '../state/run-view.ts';
+import type {Step} from '../base/core/plan.ts';
+import {formatDuration} from '../base/core/quantity.ts';
+import type {LayerOf} from '../terminal/state/layers.ts';
+import {keyFindings} from '../terminal/state/lists.ts';
+import type {RunView, StepView} from '../terminal/state/run-view.ts';
 import {findingRows} from './kit/finding-rows.ts';
 import {filteredList, type ListEntry} from './kit/list.ts';
 import {cell, type Row, ruleRow, span} from './kit/row.ts';

@@ -1,9 +1,9 @@
 // The failed steps of a run, and the Runner's summary of the current state.
 
-import {concat, firstLine, type Text} from '../core/message.ts';
-import type {HostName} from '../core/service.ts';
-import type {RunView, StepView} from '../state/run-view.ts';
-import {t} from '../text/phrases.ts';
+import {concat, firstLine, type Text} from '../base/core/message.ts';
+import type {HostName} from '../base/core/service.ts';
+import {t} from '../base/text/phrases.ts';
+import type {RunView, StepView} from '../terminal/state/run-view.ts';
 import type {ListEntry} from './kit/list.ts';
 import {type Row, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';

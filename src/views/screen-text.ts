@@ -1,6 +1,6 @@
 // The screen as plain text, for saving it and for detecting whether a new state looks different.
 
-import type {ConsoleState} from '../state/console-state.ts';
+import type {ConsoleState} from '../terminal/state/console-state.ts';
 import {bodyPage} from './body-page.ts';
 import {breadcrumbRow} from './breadcrumb.ts';
 import {headerRows} from './header.ts';

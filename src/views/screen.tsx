@@ -2,7 +2,7 @@
 
 import {Box} from 'ink';
 import type {ReactNode} from 'react';
-import {type ConsoleState, topLayer} from '../state/console-state.ts';
+import {type ConsoleState, topLayer} from '../terminal/state/console-state.ts';
 import {Block, StyleContext, useStyle} from './block.tsx';
 import {bodyPage} from './body-page.ts';
 import {breadcrumbRow} from './breadcrumb.ts';

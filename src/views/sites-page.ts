@@ -1,11 +1,11 @@
 // The list of clusters, with the health, fault tolerance, VIP owner and data age of each.
 
-import {compareLevels} from '../core/level.ts';
-import {formatAge} from '../core/quantity.ts';
-import type {SiteSummary} from '../state/console-state.ts';
-import {staleMs} from '../state/last-seen.ts';
-import type {LayerOf} from '../state/layers.ts';
-import {currentSortOrder} from '../state/list-order.ts';
+import {compareLevels} from '../base/core/level.ts';
+import {formatAge} from '../base/core/quantity.ts';
+import type {SiteSummary} from '../terminal/state/console-state.ts';
+import {staleMs} from '../terminal/state/last-seen.ts';
+import type {LayerOf} from '../terminal/state/layers.ts';
+import {currentSortOrder} from '../terminal/state/list-order.ts';
 import {vipText} from './kit/feed-rows.ts';
 import {filteredList, type ListEntry} from './kit/list.ts';
 import {cell, type Row, ruleRow, span} from './kit/row.ts';

@@ -1,12 +1,12 @@
 // The details of a step in a plan or a run: its operation, its checks and its result.
 
-import type {Check} from '../core/check.ts';
-import type {Plan, Step} from '../core/plan.ts';
-import {formatDuration} from '../core/quantity.ts';
-import {topLayer} from '../state/console-state.ts';
-import type {LayerOf} from '../state/layers.ts';
-import {planBeneath} from '../state/reduce-confirmation.ts';
-import {planOf} from '../state/reduce-plan.ts';
+import type {Check} from '../base/core/check.ts';
+import type {Plan, Step} from '../base/core/plan.ts';
+import {formatDuration} from '../base/core/quantity.ts';
+import {topLayer} from '../terminal/state/console-state.ts';
+import type {LayerOf} from '../terminal/state/layers.ts';
+import {planBeneath} from '../terminal/state/reduce-confirmation.ts';
+import {planOf} from '../terminal/state/reduce-plan.ts';
 import {cell, type Row, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {wrap} from './kit/text-width.ts';

@@ -1,7 +1,7 @@
 // The first line of the overview: whether users can log in, submit and run jobs, and store files.
 
-import {activityEntries} from '../core/user-checks.ts';
-import type {ConsoleState} from '../state/console-state.ts';
+import {activityEntries} from '../base/core/user-checks.ts';
+import type {ConsoleState} from '../terminal/state/console-state.ts';
 import {fitRow, type Row, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {toneOfLevel} from './kit/theme.ts';

@@ -2,9 +2,9 @@
 
 import {describe, expect, it} from 'vitest';
 import {plannerOf} from '../../src/actions/registry.ts';
-import type {ActionForm} from '../../src/core/action-form.ts';
-import {flagForField} from '../../src/core/action-form.ts';
-import {forms} from '../../src/text/action-forms.ts';
+import type {ActionForm} from '../../src/base/core/action-form.ts';
+import {flagForField} from '../../src/base/core/action-form.ts';
+import {forms} from '../../src/base/text/action-forms.ts';
 
 const all: readonly ActionForm[] = forms;
 

@@ -3,10 +3,10 @@
 import {describe, expect, it} from 'vitest';
 import {planAdopt} from '../../src/actions/adopt/plan.ts';
 import {plannerOf} from '../../src/actions/registry.ts';
-import {translate} from '../../src/core/message.ts';
-import {slurmEntities} from '../../src/core/slurm-conf.ts';
-import {expandHostlist} from '../../src/core/slurm-hostlist.ts';
-import {judge} from '../../src/monitor/judge.ts';
+import {translate} from '../../src/base/core/message.ts';
+import {slurmEntities} from '../../src/base/core/slurm-conf.ts';
+import {expandHostlist} from '../../src/base/core/slurm-hostlist.ts';
+import {judge} from '../../src/engine/monitor/judge.ts';
 import {type Change, discoverLegacyCluster, legacyContext} from './support/legacy-cluster.ts';
 
 const refusal = (code: string) => ({

@@ -2,9 +2,9 @@
 
 import {describe, expect, it} from 'vitest';
 import {plannerOf} from '../../src/actions/registry.ts';
-import type {ActionInput} from '../../src/core/action-form.ts';
-import type {PlanResult} from '../../src/core/plan.ts';
-import type {Snapshot} from '../../src/core/snapshot.ts';
+import type {ActionInput} from '../../src/base/core/action-form.ts';
+import type {PlanResult} from '../../src/base/core/plan.ts';
+import type {Snapshot} from '../../src/base/core/snapshot.ts';
 import {hostFacts} from '../probes/support/readings.ts';
 import {codesOf, lost, planOf, rested, running, seen, withReadings} from './support/cluster.ts';
 import {config, controller, healthy} from './support/healthy.ts';

@@ -2,11 +2,11 @@
 
 import {describe, expect, it} from 'vitest';
 import {planBootstrap} from '../../src/actions/mariadb/bootstrap-galera.ts';
-import type {ClusterConfig} from '../../src/config/schema.ts';
-import type {GaleraFacts, GaleraRecoveryFacts} from '../../src/core/facts/galera.ts';
-import type {Plan, PlanResult} from '../../src/core/plan.ts';
-import {planHash} from '../../src/core/plan-hash.ts';
-import {findingText} from '../../src/text/findings.ts';
+import type {GaleraFacts, GaleraRecoveryFacts} from '../../src/base/core/facts/galera.ts';
+import type {Plan, PlanResult} from '../../src/base/core/plan.ts';
+import {planHash} from '../../src/base/core/plan-hash.ts';
+import {findingText} from '../../src/base/text/findings.ts';
+import type {ClusterConfig} from '../../src/engine/config/schema.ts';
 import {
   bareSnapshot,
   codesOf,

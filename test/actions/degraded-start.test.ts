@@ -3,8 +3,8 @@
 import {describe, expect, it} from 'vitest';
 import {readRange} from '../../src/actions/read-input.ts';
 import {planSetup} from '../../src/actions/setup.ts';
-import {startRange} from '../../src/cli/setup.ts';
-import {withDegradedRemedy} from '../../src/monitor/remedies.ts';
+import {withDegradedRemedy} from '../../src/engine/monitor/remedies.ts';
+import {startRange} from '../../src/terminal/cli/setup.ts';
 import {codesOf, lost, planOf, seen, withReadings} from './support/cluster.ts';
 import {configWith, servingCluster} from './support/serving-cluster.ts';
 

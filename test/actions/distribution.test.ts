@@ -3,8 +3,8 @@
 
 import {describe, expect, it} from 'vitest';
 import {planPhases} from '../../src/actions/setup.ts';
-import {hasCapability} from '../../src/core/capabilities.ts';
-import {distributionForHost, supportedTitles} from '../../src/core/distribution.ts';
+import {hasCapability} from '../../src/base/core/capabilities.ts';
+import {distributionForHost, supportedTitles} from '../../src/base/core/distribution.ts';
 import {bareSnapshot, configOf, seen, survey, withReadings} from './support/cluster.ts';
 
 const ubuntu = (version: string) => ({id: 'ubuntu', version, codename: ''});

@@ -3,10 +3,10 @@
 import {describe, expect, it} from 'vitest';
 import {planDrill} from '../../src/actions/drill.ts';
 import {canaryStreams} from '../../src/actions/drills/canaries.ts';
-import type {ClusterConfig} from '../../src/config/schema.ts';
-import type {DrillSpec} from '../../src/core/drill/drill.ts';
-import type {KeepalivedFacts} from '../../src/core/facts/keepalived.ts';
-import type {WebFacts} from '../../src/core/facts/web.ts';
+import type {DrillSpec} from '../../src/base/core/drill/drill.ts';
+import type {KeepalivedFacts} from '../../src/base/core/facts/keepalived.ts';
+import type {WebFacts} from '../../src/base/core/facts/web.ts';
+import type {ClusterConfig} from '../../src/engine/config/schema.ts';
 import {bareSnapshot, configOf, planOf, seen, unit, withReadings} from './support/cluster.ts';
 import {expectWords, findingOf} from './support/words.ts';
 

@@ -9,12 +9,12 @@ import {planDrill} from '../../src/actions/drill.ts';
 import {drills} from '../../src/actions/drills/catalogue.ts';
 import {vipFailoverMs} from '../../src/actions/drills/predictions.ts';
 import {sentinelFile} from '../../src/actions/redis/instances.ts';
-import type {ClusterConfig} from '../../src/config/schema.ts';
-import type {DrillSpec} from '../../src/core/drill/drill.ts';
-import type {KeepalivedFacts} from '../../src/core/facts/keepalived.ts';
-import type {RedisFacts} from '../../src/core/facts/redis.ts';
-import type {SlurmFacts} from '../../src/core/facts/slurm.ts';
-import type {PlanResult} from '../../src/core/plan.ts';
+import type {DrillSpec} from '../../src/base/core/drill/drill.ts';
+import type {KeepalivedFacts} from '../../src/base/core/facts/keepalived.ts';
+import type {RedisFacts} from '../../src/base/core/facts/redis.ts';
+import type {SlurmFacts} from '../../src/base/core/facts/slurm.ts';
+import type {PlanResult} from '../../src/base/core/plan.ts';
+import type {ClusterConfig} from '../../src/engine/config/schema.ts';
 import {bareSnapshot, codesOf, configOf, lost, planOf, running, seen, unit, withReadings} from './support/cluster.ts';
 import {expectWords, findingOf} from './support/words.ts';
 

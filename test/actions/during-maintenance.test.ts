@@ -2,7 +2,7 @@
 
 import {expect, it} from 'vitest';
 import {plannerOf} from '../../src/actions/registry.ts';
-import {withDegradedRemedy} from '../../src/monitor/remedies.ts';
+import {withDegradedRemedy} from '../../src/engine/monitor/remedies.ts';
 import {hostFacts} from '../probes/support/readings.ts';
 import {codesOf, gluster, planOf, rested, seen, unit, withReadings} from './support/cluster.ts';
 import {config, healthy, vrrp} from './support/healthy.ts';

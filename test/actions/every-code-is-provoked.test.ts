@@ -3,7 +3,7 @@
 import {readdirSync, readFileSync} from 'node:fs';
 import {join, resolve} from 'node:path';
 import {describe, expect, it} from 'vitest';
-import {catalogue} from '../../src/text/findings.ts';
+import {catalogue} from '../../src/base/text/findings.ts';
 
 const root = resolve(import.meta.dirname, '../..');
 

@@ -3,12 +3,12 @@
 import {spawnSync} from 'node:child_process';
 import {describe, expect, it} from 'vitest';
 import {plannerOf} from '../../src/actions/registry.ts';
-import {HpchaError} from '../../src/core/error.ts';
-import {foldRunEvent, noProgress} from '../../src/core/run-progress.ts';
-import {foldShellResults} from '../../src/core/shell-output.ts';
-import {systemClock} from '../../src/runner/clock.ts';
-import {executePlan} from '../../src/runner/execute-plan.ts';
-import {whyNotFromWeb} from '../../src/web/helpers/act/web-confirmation.ts';
+import {HpchaError} from '../../src/base/core/error.ts';
+import {foldRunEvent, noProgress} from '../../src/base/core/run-progress.ts';
+import {foldShellResults} from '../../src/base/core/shell-output.ts';
+import {systemClock} from '../../src/engine/runner/clock.ts';
+import {executePlan} from '../../src/engine/runner/execute-plan.ts';
+import {whyNotFromWeb} from '../../src/portal/helpers/operations/web-confirmation.ts';
 import {planOf} from './support/cluster.ts';
 import {config, healthy} from './support/healthy.ts';
 

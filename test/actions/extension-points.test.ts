@@ -4,7 +4,7 @@ import {expect, it} from 'vitest';
 import {extendSetup, extensionPoints} from '../../src/actions/extension-points.ts';
 import {type PlanFragment, stageFragment} from '../../src/actions/plan-fragment.ts';
 import {allPhases, planSetup} from '../../src/actions/setup.ts';
-import type {ClusterConfig} from '../../src/config/schema.ts';
+import type {ClusterConfig} from '../../src/engine/config/schema.ts';
 import {bareSnapshot, configOf, planOf} from './support/cluster.ts';
 import {lifecyclePlans} from './support/sample-plans.ts';
 

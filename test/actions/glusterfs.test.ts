@@ -4,11 +4,11 @@
 import {describe, expect, it} from 'vitest';
 import {volumeSteps} from '../../src/actions/glusterfs/deploy-volume.ts';
 import {planPhases} from '../../src/actions/setup.ts';
-import type {ClusterConfig} from '../../src/config/schema.ts';
-import type {ExecOperation} from '../../src/core/operation.ts';
-import type {Plan} from '../../src/core/plan.ts';
-import type {Snapshot} from '../../src/core/snapshot.ts';
-import {matchesExpectation} from '../../src/runner/operations/exec.ts';
+import type {ExecOperation} from '../../src/base/core/operation.ts';
+import type {Plan} from '../../src/base/core/plan.ts';
+import type {Snapshot} from '../../src/base/core/snapshot.ts';
+import type {ClusterConfig} from '../../src/engine/config/schema.ts';
+import {matchesExpectation} from '../../src/engine/runner/operations/exec.ts';
 import {bareSnapshot, codesOf, configOf, lost, planOf, seen, survey, withReadings} from './support/cluster.ts';
 import {expectWords, findingOf} from './support/words.ts';
 

@@ -2,9 +2,9 @@
 
 import {describe, expect, it} from 'vitest';
 import {plannerOf} from '../../src/actions/registry.ts';
-import type {ActionInput} from '../../src/core/action-form.ts';
-import type {Snapshot} from '../../src/core/snapshot.ts';
-import {slurmSuccessors} from '../../src/core/upgrade-compatibility.ts';
+import type {ActionInput} from '../../src/base/core/action-form.ts';
+import type {Snapshot} from '../../src/base/core/snapshot.ts';
+import {slurmSuccessors} from '../../src/base/core/upgrade-compatibility.ts';
 import {scratchHost} from '../support/scratch-host.ts';
 import {bareSnapshot, planOf, seen, survey, withReadings} from './support/cluster.ts';
 import {configWith, servingCluster, withThirdDead} from './support/serving-cluster.ts';

@@ -3,7 +3,7 @@
 import {describe, expect, it} from 'vitest';
 import {plannerOf} from '../../src/actions/registry.ts';
 import {programText} from '../../src/assets.ts';
-import {reviewConfig} from '../../src/config/load.ts';
+import {reviewConfig} from '../../src/engine/config/load.ts';
 import {siteFile} from '../config/site-file.ts';
 import {scratchHost} from '../support/scratch-host.ts';
 import {bareSnapshot, configOf, planOf, withLoginNode} from './support/cluster.ts';

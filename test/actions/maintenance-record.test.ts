@@ -6,8 +6,8 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, beforeEach, expect, test} from 'vitest';
 import {planMaintenance} from '../../src/actions/maintenance.ts';
-import {maintenanceRecordFile} from '../../src/core/maintenance-record.ts';
-import {maskContent} from '../../src/core/secret.ts';
+import {maintenanceRecordFile} from '../../src/base/core/maintenance-record.ts';
+import {maskContent} from '../../src/base/core/secret.ts';
 import {planOf} from './support/cluster.ts';
 import {config, healthy} from './support/healthy.ts';
 

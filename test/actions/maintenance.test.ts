@@ -3,10 +3,10 @@
 import {describe, expect, it} from 'vitest';
 import {drainEffects} from '../../src/actions/drain-effects.ts';
 import {planMaintenance} from '../../src/actions/maintenance.ts';
-import type {GaleraFacts} from '../../src/core/facts/galera.ts';
-import type {RedisFacts} from '../../src/core/facts/redis.ts';
-import type {Plan} from '../../src/core/plan.ts';
-import type {Snapshot} from '../../src/core/snapshot.ts';
+import type {GaleraFacts} from '../../src/base/core/facts/galera.ts';
+import type {RedisFacts} from '../../src/base/core/facts/redis.ts';
+import type {Plan} from '../../src/base/core/plan.ts';
+import type {Snapshot} from '../../src/base/core/snapshot.ts';
 import {codesOf, gluster, lost, planOf, rested, running, seen, withReadings} from './support/cluster.ts';
 import {config, five, healthy, redis, replica} from './support/healthy.ts';
 import {instance, redis as redisOf} from './support/parts.ts';

@@ -3,16 +3,16 @@
 import fc from 'fast-check';
 import {expect, it} from 'vitest';
 import {allPhases, planSetup} from '../../src/actions/setup.ts';
-import {removeHostsFromText} from '../../src/config/edit.ts';
-import {withoutHosts} from '../../src/config/hosts.ts';
-import {reviewConfig} from '../../src/config/load.ts';
-import {publicConfigText, readPublicConfig} from '../../src/config/public-config.ts';
-import {addressAfter, addressBlocks} from '../../src/core/ipv4.ts';
-import {planHash} from '../../src/core/plan-hash.ts';
-import {packPlan, unpackPlan} from '../../src/core/plan-packing.ts';
-import {parseGpus} from '../../src/core/slurm-conf.ts';
-import {compressHostlist, expandHostlist} from '../../src/core/slurm-hostlist.ts';
-import {parseRunEvent} from '../../src/runner/record/follow-journal.ts';
+import {addressAfter, addressBlocks} from '../../src/base/core/ipv4.ts';
+import {planHash} from '../../src/base/core/plan-hash.ts';
+import {packPlan, unpackPlan} from '../../src/base/core/plan-packing.ts';
+import {parseGpus} from '../../src/base/core/slurm-conf.ts';
+import {compressHostlist, expandHostlist} from '../../src/base/core/slurm-hostlist.ts';
+import {removeHostsFromText} from '../../src/engine/config/edit.ts';
+import {withoutHosts} from '../../src/engine/config/hosts.ts';
+import {reviewConfig} from '../../src/engine/config/load.ts';
+import {publicConfigText, readPublicConfig} from '../../src/engine/config/public-config.ts';
+import {parseRunEvent} from '../../src/engine/runner/record/follow-journal.ts';
 import {bareSnapshot, planOf} from './support/cluster.ts';
 
 const text = `cluster: {name: big}

@@ -3,11 +3,11 @@
 import {describe, expect, it} from 'vitest';
 import {databaseAccounts} from '../../src/actions/mariadb/deploy-accounts.ts';
 import {planPhases} from '../../src/actions/setup.ts';
-import {arbitratorOf, galeraSize} from '../../src/cluster/mariadb.ts';
-import type {ClusterConfig} from '../../src/config/schema.ts';
-import type {Plan} from '../../src/core/plan.ts';
-import {maskContent} from '../../src/core/secret.ts';
-import type {Snapshot} from '../../src/core/snapshot.ts';
+import type {Plan} from '../../src/base/core/plan.ts';
+import {maskContent} from '../../src/base/core/secret.ts';
+import type {Snapshot} from '../../src/base/core/snapshot.ts';
+import {arbitratorOf, galeraSize} from '../../src/engine/cluster/mariadb.ts';
+import type {ClusterConfig} from '../../src/engine/config/schema.ts';
 import {
   bareSnapshot,
   codesOf,

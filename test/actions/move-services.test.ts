@@ -8,15 +8,15 @@ import {planRepairVip} from '../../src/actions/keepalived/repair-vip.ts';
 import {planMaintenance} from '../../src/actions/maintenance.ts';
 import {planSwitchRedis} from '../../src/actions/redis/switch-redis.ts';
 import {planTakeover} from '../../src/actions/slurm/takeover-slurm.ts';
-import type {HostFacts} from '../../src/core/facts/host.ts';
-import type {KeepalivedFacts} from '../../src/core/facts/keepalived.ts';
-import type {RedisFacts} from '../../src/core/facts/redis.ts';
-import type {SlurmFacts} from '../../src/core/facts/slurm.ts';
-import type {PlanResult} from '../../src/core/plan.ts';
-import {planHash} from '../../src/core/plan-hash.ts';
-import {readingValue} from '../../src/core/reading.ts';
-import type {Snapshot} from '../../src/core/snapshot.ts';
-import {findingText} from '../../src/text/findings.ts';
+import type {HostFacts} from '../../src/base/core/facts/host.ts';
+import type {KeepalivedFacts} from '../../src/base/core/facts/keepalived.ts';
+import type {RedisFacts} from '../../src/base/core/facts/redis.ts';
+import type {SlurmFacts} from '../../src/base/core/facts/slurm.ts';
+import type {PlanResult} from '../../src/base/core/plan.ts';
+import {planHash} from '../../src/base/core/plan-hash.ts';
+import {readingValue} from '../../src/base/core/reading.ts';
+import type {Snapshot} from '../../src/base/core/snapshot.ts';
+import {findingText} from '../../src/base/text/findings.ts';
 import {
   codesOf,
   gluster,

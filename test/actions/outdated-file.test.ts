@@ -7,11 +7,11 @@ import {redisPasswordIn} from '../../src/actions/outdated-file/secret-places.ts'
 import {settingDifferences} from '../../src/actions/outdated-file/setting-differences.ts';
 import {withShellVariableNote} from '../../src/actions/outdated-file/shell-variables.ts';
 import {plannerOf} from '../../src/actions/registry.ts';
-import type {ClusterConfig} from '../../src/config/schema.ts';
-import type {ActionInput} from '../../src/core/action-form.ts';
-import {planHash} from '../../src/core/plan-hash.ts';
-import type {Snapshot} from '../../src/core/snapshot.ts';
-import {clusterHostsIn} from '../../src/operate/read-deployed.ts';
+import type {ActionInput} from '../../src/base/core/action-form.ts';
+import {planHash} from '../../src/base/core/plan-hash.ts';
+import type {Snapshot} from '../../src/base/core/snapshot.ts';
+import type {ClusterConfig} from '../../src/engine/config/schema.ts';
+import {clusterHostsIn} from '../../src/engine/operate/read-deployed.ts';
 import {codesOf, planOf, rested, seen, withReadings} from './support/cluster.ts';
 import {type DeployedHosts, deploy, withDeployed} from './support/deployed-hosts.ts';
 import {hosts} from './support/healthy.ts';

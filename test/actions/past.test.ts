@@ -5,10 +5,10 @@ import {describe, expect, it} from 'vitest';
 import {planAcknowledge} from '../../src/actions/acknowledge.ts';
 import {planRestartGalera} from '../../src/actions/mariadb/restart-galera.ts';
 import {pastRunBlockers, withPastRunBlockers} from '../../src/actions/past-runs.ts';
-import type {ActionInput} from '../../src/core/action-form.ts';
-import type {PastOperation} from '../../src/core/past-operation.ts';
-import type {Plan, PlanResult} from '../../src/core/plan.ts';
-import {toPastOperation} from '../../src/runner/audit/past-operations.ts';
+import type {ActionInput} from '../../src/base/core/action-form.ts';
+import type {PastOperation} from '../../src/base/core/past-operation.ts';
+import type {Plan, PlanResult} from '../../src/base/core/plan.ts';
+import {toPastOperation} from '../../src/engine/runner/audit/past-operations.ts';
 import {bareSnapshot, codesOf, configOf, planOf, running, seen, withReadings} from './support/cluster.ts';
 
 const config = configOf(3, {slurm: {db_password: 'x', controller_timeout: 10}});

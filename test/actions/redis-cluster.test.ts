@@ -5,9 +5,9 @@ import {drainEffects} from '../../src/actions/drain-effects.ts';
 import {planMaintenance} from '../../src/actions/maintenance.ts';
 import {afterSwaps, type ControllerNode, swapsToSpread} from '../../src/actions/redis/cluster-swaps.ts';
 import {planSwitchRedis} from '../../src/actions/redis/switch-redis.ts';
-import {lossOf, mastersOf, servingNodes} from '../../src/cluster/redis-cluster.ts';
-import type {ClusterConfig} from '../../src/config/schema.ts';
-import type {RedisClusterNodeFacts} from '../../src/core/facts/redis.ts';
+import type {RedisClusterNodeFacts} from '../../src/base/core/facts/redis.ts';
+import {lossOf, mastersOf, servingNodes} from '../../src/engine/cluster/redis-cluster.ts';
+import type {ClusterConfig} from '../../src/engine/config/schema.ts';
 import {type RecordedCluster, recordedCluster} from '../support/recorded-cluster.ts';
 import {codesOf, lost, planOf, withReadings} from './support/cluster.ts';
 

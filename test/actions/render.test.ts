@@ -2,7 +2,7 @@
 
 import {describe, expect, it} from 'vitest';
 import {render, renderPlain, textWithSecrets} from '../../src/actions/render.ts';
-import {maskContent, revealContent, Secret} from '../../src/core/secret.ts';
+import {maskContent, revealContent, Secret} from '../../src/base/core/secret.ts';
 
 describe('render', () => {
   it('keeps line breaks after a value, so that two settings never become one line', () => {

@@ -4,8 +4,8 @@
 import {describe, expect, it} from 'vitest';
 import {plannerOf} from '../../src/actions/registry.ts';
 import {planResetPassword} from '../../src/actions/web/reset-web-password.ts';
-import type {WebFacts} from '../../src/core/facts/web.ts';
-import {whyNotFromWeb} from '../../src/web/helpers/act/web-confirmation.ts';
+import type {WebFacts} from '../../src/base/core/facts/web.ts';
+import {whyNotFromWeb} from '../../src/portal/helpers/operations/web-confirmation.ts';
 import {bareSnapshot, codesOf, configOf, lost, planOf, running, seen, unit, withReadings} from './support/cluster.ts';
 import {expectWords, findingOf} from './support/words.ts';
 

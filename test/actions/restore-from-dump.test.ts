@@ -6,8 +6,8 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {expect, it, onTestFinished} from 'vitest';
 import {plannerOf} from '../../src/actions/registry.ts';
-import type {ActionInput} from '../../src/core/action-form.ts';
-import type {Snapshot} from '../../src/core/snapshot.ts';
+import type {ActionInput} from '../../src/base/core/action-form.ts';
+import type {Snapshot} from '../../src/base/core/snapshot.ts';
 import {bareSnapshot, codesOf, planOf, seen, survey, withReadings} from './support/cluster.ts';
 import {configWith, servingCluster} from './support/serving-cluster.ts';
 

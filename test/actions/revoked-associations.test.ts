@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import {expect, it} from 'vitest';
 import {revokeAssociationSteps, revokedAssociationNotes} from '../../src/actions/slurm/revoked-associations.ts';
 import {programText} from '../../src/assets.ts';
-import {associationRecordPath, recordedAssociations} from '../../src/core/slurm-associations.ts';
+import {associationRecordPath, recordedAssociations} from '../../src/base/core/slurm-associations.ts';
 import {scratchHost} from '../support/scratch-host.ts';
 import {configOf} from './support/cluster.ts';
 import {surveyed} from './support/surveyed.ts';

@@ -2,12 +2,12 @@
 
 import {describe, expect, it} from 'vitest';
 import {planPhases} from '../../src/actions/setup.ts';
-import type {ClusterConfig} from '../../src/config/schema.ts';
-import {planHash} from '../../src/core/plan-hash.ts';
-import type {Snapshot} from '../../src/core/snapshot.ts';
+import {planHash} from '../../src/base/core/plan-hash.ts';
+import type {Snapshot} from '../../src/base/core/snapshot.ts';
+import type {ClusterConfig} from '../../src/engine/config/schema.ts';
+import {laneGroups} from '../../src/engine/runner/execute-plan.ts';
+import {secretNames} from '../../src/engine/runner/secret-names.ts';
 import {checks} from '../../src/probes/checks.ts';
-import {laneGroups} from '../../src/runner/execute-plan.ts';
-import {secretNames} from '../../src/runner/secret-names.ts';
 import {
   bareSnapshot,
   codesOf,

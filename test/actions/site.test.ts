@@ -4,7 +4,7 @@ import {resolve} from 'node:path';
 import {expect, it} from 'vitest';
 import {plannerOf} from '../../src/actions/registry.ts';
 import {allPhases, planSetup} from '../../src/actions/setup.ts';
-import {readManifest} from '../../src/bundle/manifest.ts';
+import {readManifest} from '../../src/engine/bundle/manifest.ts';
 import {bareSnapshot, configOf, seen, survey, withReadings} from './support/cluster.ts';
 import {healthy, config as three} from './support/healthy.ts';
 import {findingOf, saidBy} from './support/words.ts';

@@ -3,7 +3,7 @@
 import {describe, expect, it} from 'vitest';
 import {drainEffects} from '../../src/actions/drain-effects.ts';
 import {plannerOf} from '../../src/actions/registry.ts';
-import {judge} from '../../src/monitor/judge.ts';
+import {judge} from '../../src/engine/monitor/judge.ts';
 import {leased} from '../support/slurm-lease.ts';
 import {codesOf, configOf, lost, notDeployed, withReadings} from './support/cluster.ts';
 import {config, hosts} from './support/healthy.ts';

@@ -3,7 +3,7 @@
 import {describe, expect, test} from 'vitest';
 import {slurmPhase} from '../../src/actions/slurm/deploy.ts';
 import {planTakeover} from '../../src/actions/slurm/takeover-slurm.ts';
-import {presenceFromPeers} from '../../src/cluster/presence.ts';
+import {presenceFromPeers} from '../../src/engine/cluster/presence.ts';
 import {judgeSlurm} from '../../src/probes/slurm/judge.ts';
 import {bareSnapshot, codesOf, configOf, gluster, lost, planOf, seen, withReadings} from './support/cluster.ts';
 import {controller, healthy} from './support/healthy.ts';

@@ -3,11 +3,11 @@
 import {describe, expect, it} from 'vitest';
 import {planStop} from '../../src/actions/stop.ts';
 import {webPhase} from '../../src/actions/web/deploy.ts';
-import {translate} from '../../src/core/message.ts';
-import {type ServiceId, services} from '../../src/core/service.ts';
-import type {Snapshot} from '../../src/core/snapshot.ts';
+import {translate} from '../../src/base/core/message.ts';
+import {type ServiceId, services} from '../../src/base/core/service.ts';
+import type {Snapshot} from '../../src/base/core/snapshot.ts';
+import {forms} from '../../src/base/text/action-forms.ts';
 import {checks} from '../../src/probes/checks.ts';
-import {forms} from '../../src/text/action-forms.ts';
 import {
   bareSnapshot,
   codesOf,

@@ -7,9 +7,9 @@ import {planSettleEntry} from '../../src/actions/glusterfs/settle-entry.ts';
 import {planResolveSplitBrain} from '../../src/actions/mariadb/resolve-split-brain.ts';
 import {planRestartGalera} from '../../src/actions/mariadb/restart-galera.ts';
 import {programText} from '../../src/assets.ts';
-import type {GaleraFacts} from '../../src/core/facts/galera.ts';
-import type {GlusterBrickFacts} from '../../src/core/facts/gluster.ts';
-import type {Snapshot} from '../../src/core/snapshot.ts';
+import type {GaleraFacts} from '../../src/base/core/facts/galera.ts';
+import type {GlusterBrickFacts} from '../../src/base/core/facts/gluster.ts';
+import type {Snapshot} from '../../src/base/core/snapshot.ts';
 import {
   bareSnapshot,
   codesOf,

@@ -1,7 +1,7 @@
 // The program that submits the test jobs, with stand-ins for Slurm's commands.
 
 import {describe, expect, it} from 'vitest';
-import {acceptTestJob, holdTestJob, runTestJob} from '../../src/core/test-job.ts';
+import {acceptTestJob, holdTestJob, runTestJob} from '../../src/base/core/test-job.ts';
 import {scratchHost} from '../support/scratch-host.ts';
 
 const defaults = {slurm: {}};

@@ -3,9 +3,9 @@
 import {describe, expect, it} from 'vitest';
 import {testOfStage} from '../../src/actions/test/scenario.ts';
 import {planTest, type TestInput} from '../../src/actions/test.ts';
-import type {ClusterConfig} from '../../src/config/schema.ts';
-import type {KeepalivedFacts} from '../../src/core/facts/keepalived.ts';
-import type {PlanResult} from '../../src/core/plan.ts';
+import type {KeepalivedFacts} from '../../src/base/core/facts/keepalived.ts';
+import type {PlanResult} from '../../src/base/core/plan.ts';
+import type {ClusterConfig} from '../../src/engine/config/schema.ts';
 import {bareSnapshot, codesOf, configOf, lost, planOf, seen, unit, withReadings} from './support/cluster.ts';
 import {expectWords, findingOf} from './support/words.ts';
 

@@ -3,11 +3,11 @@
 
 import {describe, expect, it} from 'vitest';
 import {planUndo} from '../../src/actions/undo.ts';
-import type {Operation} from '../../src/core/operation.ts';
-import type {Plan, PlanResult, Step} from '../../src/core/plan.ts';
-import type {RunEvent, StepResult} from '../../src/core/run-event.ts';
-import {foldRunEvent, noProgress, type RunProgress} from '../../src/core/run-progress.ts';
-import {emptySnapshot} from '../../src/core/snapshot.ts';
+import type {Operation} from '../../src/base/core/operation.ts';
+import type {Plan, PlanResult, Step} from '../../src/base/core/plan.ts';
+import type {RunEvent, StepResult} from '../../src/base/core/run-event.ts';
+import {foldRunEvent, noProgress, type RunProgress} from '../../src/base/core/run-progress.ts';
+import {emptySnapshot} from '../../src/base/core/snapshot.ts';
 import {buildPlan} from '../state/builders/state.ts';
 import {configOf} from './support/cluster.ts';
 

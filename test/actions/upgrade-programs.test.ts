@@ -3,7 +3,7 @@
 import {describe, expect, it} from 'vitest';
 import {plannerOf} from '../../src/actions/registry.ts';
 import {programText} from '../../src/assets.ts';
-import type {Plan} from '../../src/core/plan.ts';
+import type {Plan} from '../../src/base/core/plan.ts';
 import {scratchHost} from '../support/scratch-host.ts';
 import {planOf} from './support/cluster.ts';
 import {lifecyclePlans} from './support/sample-plans.ts';

@@ -3,7 +3,7 @@
 import {describe, expect, it} from 'vitest';
 import {preparePhase} from '../../src/actions/host/deploy.ts';
 import {derivedGid} from '../../src/actions/host/revoked-memberships.ts';
-import type {GroupFacts} from '../../src/core/facts/survey.ts';
+import type {GroupFacts} from '../../src/base/core/facts/survey.ts';
 import {bareSnapshot, configOf, seen, survey, withReadings} from './support/cluster.ts';
 
 const kim = (...groups: string[]) => ({name: 'kim', uid: 2001, groups});

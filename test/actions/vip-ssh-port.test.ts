@@ -4,7 +4,7 @@ import {expect, it} from 'vitest';
 import {keepalivedPhase} from '../../src/actions/keepalived/deploy.ts';
 import {withVipSshPort} from '../../src/actions/keepalived/vip-ssh-port.ts';
 import {filesWrittenBy} from '../../src/actions/reference-copies.ts';
-import {vipHostKeyPath} from '../../src/core/deployed-choices.ts';
+import {vipHostKeyPath} from '../../src/base/core/deployed-choices.ts';
 import {configOf} from './support/cluster.ts';
 import {surveyed} from './support/surveyed.ts';
 

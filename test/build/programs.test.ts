@@ -5,7 +5,7 @@ import {globSync, readFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {expect, it} from 'vitest';
 import {programText} from '../../src/assets.ts';
-import {agentProgram} from '../../src/transport/agent-protocol.ts';
+import {agentProgram} from '../../src/engine/transport/agent-protocol.ts';
 
 it.each(globSync('*/*.sh', {cwd: join(import.meta.dirname, '../../programs')}))('%s', (name) => {
   const shell = readFileSync(join(import.meta.dirname, '../../programs', name), 'utf8').includes('It needs bash')

@@ -29,9 +29,9 @@ test('a change in any area that needs a lab first selects a shard that was writt
 });
 
 test.each([
-  ['src/supervisor/active/guard.ts', ['slurm-gate', 'slurm-lease']],
+  ['src/controller/supervisor/active/guard.ts', ['slurm-gate', 'slurm-lease']],
   ['src/actions/glusterfs/volume-options.ts', ['phases-data', 'gluster-repair']],
-  ['web/dashboard/main.tsx', ['web-browser']],
+  ['browser/dashboard/main.tsx', ['web-browser']],
 ])('a change of %s selects at most 30 minutes, with %j', (path, wanted) => {
   const shards = selected([path]);
   expect(names(shards)).toEqual(expect.arrayContaining(wanted));
@@ -47,11 +47,11 @@ test('a changed test comes first, and one whose helper has changed is reached', 
     {file: 'test/long/rotate.test.ts', steps: 0},
     {file: 'test/lab/operations/stop-start.test.ts', steps: 1},
   ];
-  expect(names(reached(['src/ansible/export.ts'], tests))).toEqual(['rotate', 'ansible', 'operations']);
+  expect(names(reached(['src/terminal/ansible/export.ts'], tests))).toEqual(['rotate', 'ansible', 'operations']);
 });
 
 test('a change of the manual or of a text reaches no shard', () => {
-  expect(reached(['docs/concepts.md', 'src/text/commands.ts'])).toEqual([]);
+  expect(reached(['docs/concepts.md', 'src/base/text/commands.ts'])).toEqual([]);
 });
 
 test('a shard that does not fit leaves its time to a later one', () => {

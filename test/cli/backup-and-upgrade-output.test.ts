@@ -2,11 +2,11 @@
 
 import {describe, expect, it} from 'vitest';
 import {plannerOf} from '../../src/actions/registry.ts';
-import {eventLines} from '../../src/cli/run/event-lines.ts';
-import {planText} from '../../src/cli/run/plan-text.ts';
-import {pendingPackagesText} from '../../src/cli/upgrade-preview.ts';
-import type {ActionInput} from '../../src/core/action-form.ts';
-import {HpchaError} from '../../src/core/error.ts';
+import type {ActionInput} from '../../src/base/core/action-form.ts';
+import {HpchaError} from '../../src/base/core/error.ts';
+import {eventLines} from '../../src/terminal/cli/run/event-lines.ts';
+import {planText} from '../../src/terminal/cli/run/plan-text.ts';
+import {pendingPackagesText} from '../../src/terminal/cli/upgrade-preview.ts';
 import {planOf} from '../actions/support/cluster.ts';
 import {configWith, servingCluster} from '../actions/support/serving-cluster.ts';
 import {fakeIo} from './fake-io.ts';

@@ -2,7 +2,7 @@
 
 import type {Command} from 'commander';
 import {describe, expect, it} from 'vitest';
-import {buildProgram, runProgram} from '../../src/cli/program.ts';
+import {buildProgram, runProgram} from '../../src/terminal/cli/program.ts';
 import {fakeIo} from './fake-io.ts';
 
 /** Every command that has --yes, with a dummy value for each argument. */

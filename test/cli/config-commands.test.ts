@@ -5,8 +5,8 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {parseDocument} from 'yaml';
-import {runProgram} from '../../src/cli/program.ts';
-import {loadConfig} from '../../src/config/load.ts';
+import {loadConfig} from '../../src/engine/config/load.ts';
+import {runProgram} from '../../src/terminal/cli/program.ts';
 import {referenceSample} from '../config/reference-sample.ts';
 import {fakeIo} from './fake-io.ts';
 

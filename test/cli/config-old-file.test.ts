@@ -4,7 +4,7 @@ import {mkdtempSync, readFileSync, rmSync, statSync, writeFileSync} from 'node:f
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
-import {runProgram} from '../../src/cli/program.ts';
+import {runProgram} from '../../src/terminal/cli/program.ts';
 import {oldSample} from '../config/legacy/old-sample.ts';
 import {fakeIo} from './fake-io.ts';
 

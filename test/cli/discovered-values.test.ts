@@ -4,11 +4,11 @@ import {mkdtempSync, rmSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {expect, it, onTestFinished} from 'vitest';
-import {runProgram} from '../../src/cli/program.ts';
-import {loadConfig} from '../../src/config/load.ts';
-import {describeCluster} from '../../src/discover/describe.ts';
+import {loadConfig} from '../../src/engine/config/load.ts';
 import {withoutSlurmPasswords} from '../../src/probes/inventory.ts';
 import {keepalivedConfPath, vrrpInstances} from '../../src/probes/keepalived/conf.ts';
+import {runProgram} from '../../src/terminal/cli/program.ts';
+import {describeCluster} from '../../src/terminal/discover/describe.ts';
 import {siteFile} from '../config/site-file.ts';
 import {fakeIo} from './fake-io.ts';
 

@@ -1,6 +1,6 @@
 // A CliIo that records its output, so that commands can be tested without a child process.
 
-import type {CliIo} from '../../src/cli/io.ts';
+import type {CliIo} from '../../src/terminal/cli/io.ts';
 
 export type FakeIo = CliIo & {readonly out: () => string; readonly err: () => string};
 

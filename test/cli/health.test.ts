@@ -1,8 +1,8 @@
 // `health` when no controller has web services, which is neither ok nor an alarm, and when none can be reached.
 
 import {expect, it} from 'vitest';
-import {runHealth} from '../../src/cli/health.ts';
-import {HpchaError} from '../../src/core/error.ts';
+import {HpchaError} from '../../src/base/core/error.ts';
+import {runHealth} from '../../src/terminal/cli/health.ts';
 import {configOf} from '../actions/support/cluster.ts';
 import {fakeIo} from './fake-io.ts';
 

@@ -4,18 +4,23 @@
 import type {Command} from 'commander';
 import {describe, expect, it} from 'vitest';
 import {manualPage} from '../../scripts/package/command-table.ts';
-import {inputOf} from '../../src/cli/action-commands.ts';
-import {splitWords} from '../../src/cli/console/command-line.ts';
-import {commandPage, commandSections, globalOptions, withSubcommands} from '../../src/cli/help/command-page.ts';
-import {nextWords} from '../../src/cli/next-words.ts';
-import {readOptions} from '../../src/cli/options.ts';
-import {commandPath, publicSubcommands} from '../../src/cli/parser.ts';
-import {buildProgram, runProgram} from '../../src/cli/program.ts';
-import {languages} from '../../src/core/message.ts';
+import {languages} from '../../src/base/core/message.ts';
+import {formOf} from '../../src/base/text/action-forms.ts';
+import {commandHelp} from '../../src/base/text/help/commands.ts';
+import {commandGroups} from '../../src/base/text/help/layout.ts';
 import {parseLabArguments} from '../../src/lab/arguments.ts';
-import {formOf} from '../../src/text/action-forms.ts';
-import {commandHelp} from '../../src/text/help/commands.ts';
-import {commandGroups} from '../../src/text/help/layout.ts';
+import {inputOf} from '../../src/terminal/cli/action-commands.ts';
+import {splitWords} from '../../src/terminal/cli/console/command-line.ts';
+import {
+  commandPage,
+  commandSections,
+  globalOptions,
+  withSubcommands,
+} from '../../src/terminal/cli/help/command-page.ts';
+import {nextWords} from '../../src/terminal/cli/next-words.ts';
+import {readOptions} from '../../src/terminal/cli/options.ts';
+import {commandPath, publicSubcommands} from '../../src/terminal/cli/parser.ts';
+import {buildProgram, runProgram} from '../../src/terminal/cli/program.ts';
 import {fakeIo} from './fake-io.ts';
 
 const newProgram = (): Command => buildProgram(fakeIo(), () => undefined);

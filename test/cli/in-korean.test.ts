@@ -5,12 +5,12 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {templateText} from '../../src/assets.ts';
-import {verifyLines} from '../../src/cli/journal.ts';
-import {printWarnings} from '../../src/cli/loaded-config.ts';
-import {describeError} from '../../src/cli/print-error.ts';
-import {loadConfig} from '../../src/config/load.ts';
-import {type Text, translate} from '../../src/core/message.ts';
-import {t} from '../../src/text/phrases.ts';
+import {type Text, translate} from '../../src/base/core/message.ts';
+import {t} from '../../src/base/text/phrases.ts';
+import {loadConfig} from '../../src/engine/config/load.ts';
+import {verifyLines} from '../../src/terminal/cli/journal.ts';
+import {printWarnings} from '../../src/terminal/cli/loaded-config.ts';
+import {describeError} from '../../src/terminal/cli/print-error.ts';
 import {fakeIo} from './fake-io.ts';
 
 const example = templateText('config/my_multihead_cluster.yaml');

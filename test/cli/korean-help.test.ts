@@ -1,7 +1,7 @@
 // With a Korean locale, help and the errors of wrong input are Korean.
 
 import {expect, it} from 'vitest';
-import {runProgram} from '../../src/cli/program.ts';
+import {runProgram} from '../../src/terminal/cli/program.ts';
 import {fakeIo} from './fake-io.ts';
 
 it.each([

@@ -1,8 +1,8 @@
 // Hosts that reject our login are found without waiting for hosts that are down.
 
 import {describe, expect, it} from 'vitest';
-import {findLoginRefusals, stillRefusing} from '../../src/cli/login-refusals.ts';
-import {type ErrorCode, HpchaError} from '../../src/core/error.ts';
+import {type ErrorCode, HpchaError} from '../../src/base/core/error.ts';
+import {findLoginRefusals, stillRefusing} from '../../src/terminal/cli/login-refusals.ts';
 
 const refuse = (host: string, code: ErrorCode, where = host): Promise<never> =>
   Promise.reject(new HpchaError({code, where, what: code}));

@@ -1,9 +1,9 @@
 // `status --format nagios` follows the conventions of monitoring plugins.
 
 import {expect, it} from 'vitest';
-import {nagiosLine} from '../../src/cli/nagios-line.ts';
-import {runProgram} from '../../src/cli/program.ts';
-import {judge} from '../../src/monitor/judge.ts';
+import {judge} from '../../src/engine/monitor/judge.ts';
+import {nagiosLine} from '../../src/terminal/cli/nagios-line.ts';
+import {runProgram} from '../../src/terminal/cli/program.ts';
 import {configOf, galera, healthy, seen, withHost} from '../probes/support/readings.ts';
 import {fakeIo} from './fake-io.ts';
 

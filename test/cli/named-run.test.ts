@@ -4,9 +4,9 @@ import {mkdtemp, rm, writeFile} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, beforeEach, expect, it} from 'vitest';
-import {loadReferencedRun} from '../../src/operate/named-run.ts';
-import {makeRunDirectory} from '../../src/runner/record/run-directory.ts';
-import {processStart, writeMeta} from '../../src/runner/record/run-meta.ts';
+import {loadReferencedRun} from '../../src/engine/operate/named-run.ts';
+import {makeRunDirectory} from '../../src/engine/runner/record/run-directory.ts';
+import {processStart, writeMeta} from '../../src/engine/runner/record/run-meta.ts';
 
 let state: string;
 

@@ -1,9 +1,9 @@
 // `status` and refusals say what to do next, and their commands can be pasted into a shell.
 
 import {expect, it} from 'vitest';
-import {refusalText} from '../../src/cli/run/plan-text.ts';
-import {statusText} from '../../src/cli/status-text.ts';
-import {advice, nextStep} from '../../src/text/advice.ts';
+import {advice, nextStep} from '../../src/base/text/advice.ts';
+import {refusalText} from '../../src/terminal/cli/run/plan-text.ts';
+import {statusText} from '../../src/terminal/cli/status-text.ts';
 import {recordedCluster} from '../support/recorded-cluster.ts';
 
 const paint = {level: (_level, text) => text, dim: (text) => text, bold: (text) => text};

@@ -1,7 +1,7 @@
 // Except for the console, a second --config is an error and is never silently ignored.
 
 import {describe, expect, it} from 'vitest';
-import {runProgram} from '../../src/cli/program.ts';
+import {runProgram} from '../../src/terminal/cli/program.ts';
 import {fakeIo} from './fake-io.ts';
 
 const two = ['--config', '/nowhere/prod.yaml', '--config', '/nowhere/test.yaml'];

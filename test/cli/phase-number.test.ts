@@ -1,7 +1,7 @@
 // `start` accepts only the digits 0 to 7 as phases, and rejects anything else before it contacts a host.
 
 import {describe, expect, it} from 'vitest';
-import {runProgram} from '../../src/cli/program.ts';
+import {runProgram} from '../../src/terminal/cli/program.ts';
 import {fakeIo} from './fake-io.ts';
 
 describe('the phases of start', () => {

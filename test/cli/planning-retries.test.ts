@@ -1,11 +1,11 @@
 // When planning repeats failed probes: it waits for a busy controller, not a dead one.
 
 import {describe, expect, it} from 'vitest';
-import type {ErrorCode} from '../../src/core/error.ts';
-import type {ReachFacts} from '../../src/core/facts/host.ts';
-import type {Reading} from '../../src/core/reading.ts';
-import {emptySnapshot, type Snapshot} from '../../src/core/snapshot.ts';
-import {probeRetryTimeMs, shouldProbeAgain} from '../../src/operate/probe-again.ts';
+import type {ErrorCode} from '../../src/base/core/error.ts';
+import type {ReachFacts} from '../../src/base/core/facts/host.ts';
+import type {Reading} from '../../src/base/core/reading.ts';
+import {emptySnapshot, type Snapshot} from '../../src/base/core/snapshot.ts';
+import {probeRetryTimeMs, shouldProbeAgain} from '../../src/engine/operate/probe-again.ts';
 import {configOf} from '../probes/support/readings.ts';
 
 const at = 1_700_000_000_000;

@@ -5,7 +5,7 @@ import {join} from 'node:path';
 import {expect, it} from 'vitest';
 import {configurationKeys} from '../../scripts/reference/configuration-page.ts';
 import {referenceDirectory, referencePages} from '../../scripts/reference-pages.ts';
-import {property} from '../../src/config/known-keys.ts';
+import {property} from '../../src/engine/config/known-keys.ts';
 
 it.each(Object.entries(referencePages))('%s is up to date', (name, render) => {
   expect(readFileSync(join(referenceDirectory, name), 'utf8')).toBe(render());

@@ -2,9 +2,9 @@
 
 import {describe, expect, it} from 'vitest';
 import {pastRunBlockers} from '../../src/actions/past-runs.ts';
-import {refusalText} from '../../src/cli/run/plan-text.ts';
-import type {Finding} from '../../src/core/finding.ts';
-import type {PastOperation} from '../../src/core/past-operation.ts';
+import type {Finding} from '../../src/base/core/finding.ts';
+import type {PastOperation} from '../../src/base/core/past-operation.ts';
+import {refusalText} from '../../src/terminal/cli/run/plan-text.ts';
 import {configOf} from '../actions/support/cluster.ts';
 
 const now = 10_000_000;

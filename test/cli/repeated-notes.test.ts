@@ -1,7 +1,7 @@
 // `status` shortens a long list of notes with the same code, but never omits a problem.
 
 import {expect, it} from 'vitest';
-import {statusText} from '../../src/cli/status-text.ts';
+import {statusText} from '../../src/terminal/cli/status-text.ts';
 import {recordedCluster} from '../support/recorded-cluster.ts';
 
 const paint = {level: (_level, text) => text, dim: (text) => text, bold: (text) => text};

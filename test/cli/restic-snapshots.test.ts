@@ -3,12 +3,12 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {plannerOf} from '../../src/actions/registry.ts';
-import {listSnapshots} from '../../src/cli/backup-list.ts';
-import {planText} from '../../src/cli/run/plan-text.ts';
-import {HpchaError} from '../../src/core/error.ts';
-import {planHash} from '../../src/core/plan-hash.ts';
-import {parseResticSnapshots} from '../../src/core/restic-snapshot.ts';
-import {listResticSnapshots} from '../../src/operate/list-restic-snapshots.ts';
+import {HpchaError} from '../../src/base/core/error.ts';
+import {planHash} from '../../src/base/core/plan-hash.ts';
+import {parseResticSnapshots} from '../../src/base/core/restic-snapshot.ts';
+import {listResticSnapshots} from '../../src/engine/operate/list-restic-snapshots.ts';
+import {listSnapshots} from '../../src/terminal/cli/backup-list.ts';
+import {planText} from '../../src/terminal/cli/run/plan-text.ts';
 import {planOf} from '../actions/support/cluster.ts';
 import {configWith, servingCluster} from '../actions/support/serving-cluster.ts';
 import {fakeIo} from './fake-io.ts';

@@ -2,9 +2,9 @@
 
 import {tmpdir} from 'node:os';
 import {expect, it} from 'vitest';
-import {progressLineOn} from '../../src/cli/progress-line.ts';
-import {runReport} from '../../src/cli/report.ts';
-import {readUsage} from '../../src/report/read-usage.ts';
+import {readUsage} from '../../src/engine/report/read-usage.ts';
+import {progressLineOn} from '../../src/terminal/cli/progress-line.ts';
+import {runReport} from '../../src/terminal/cli/report.ts';
 
 it.each([
   ['in a missing directory', 'no-such-directory/usage.csv', /ENOENT/],

@@ -2,8 +2,8 @@
 
 import type {Command} from 'commander';
 import {describe, expect, it} from 'vitest';
-import {readLine} from '../../src/cli/console/command-line.ts';
-import {buildProgram, runProgram} from '../../src/cli/program.ts';
+import {readLine} from '../../src/terminal/cli/console/command-line.ts';
+import {buildProgram, runProgram} from '../../src/terminal/cli/program.ts';
 import {buildSummary} from '../state/builders/state.ts';
 import {fakeIo} from './fake-io.ts';
 

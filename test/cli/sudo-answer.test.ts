@@ -1,9 +1,9 @@
 // A sudo prompt is answered with a known password once, and by the operator after that.
 
 import {expect, it} from 'vitest';
-import {sudoAnswer} from '../../src/cli/sudo-answer.ts';
-import {Secret} from '../../src/core/secret.ts';
-import {SudoPasswords} from '../../src/transport/sudo-passwords.ts';
+import {Secret} from '../../src/base/core/secret.ts';
+import {SudoPasswords} from '../../src/engine/transport/sudo-passwords.ts';
+import {sudoAnswer} from '../../src/terminal/cli/sudo-answer.ts';
 import {fakeIo} from './fake-io.ts';
 
 const file = {sshPassword: new Secret('of the file')};

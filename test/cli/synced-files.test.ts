@@ -4,11 +4,11 @@ import {mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, beforeEach, expect, it, vi} from 'vitest';
-import {writePrivate} from '../../src/cli/config/write-private.ts';
-import {editableConfig} from '../../src/cli/edit-config.ts';
-import {writeAudit} from '../../src/runner/audit/replicas.ts';
-import {makePermit} from '../../src/runner/permit.ts';
-import {ownKey} from '../../src/transport/own-key.ts';
+import {writeAudit} from '../../src/engine/runner/audit/replicas.ts';
+import {makePermit} from '../../src/engine/runner/permit.ts';
+import {ownKey} from '../../src/engine/transport/own-key.ts';
+import {writePrivate} from '../../src/terminal/cli/config/write-private.ts';
+import {editableConfig} from '../../src/terminal/cli/edit-config.ts';
 import {labConfig} from '../support/lab-config.ts';
 import {watchOwnSyncs} from '../support/synced-files.ts';
 

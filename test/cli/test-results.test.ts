@@ -1,10 +1,10 @@
 // `test` prints one line per test, and never claims more than was tested.
 
 import {expect, it} from 'vitest';
-import {resultsOf, testsText} from '../../src/cli/test.ts';
-import {asFinding, type Finding} from '../../src/core/finding.ts';
-import type {RunEvent, StepResult} from '../../src/core/run-event.ts';
-import {foldRunEvent, noProgress, type RunProgress} from '../../src/core/run-progress.ts';
+import {asFinding, type Finding} from '../../src/base/core/finding.ts';
+import type {RunEvent, StepResult} from '../../src/base/core/run-event.ts';
+import {foldRunEvent, noProgress, type RunProgress} from '../../src/base/core/run-progress.ts';
+import {resultsOf, testsText} from '../../src/terminal/cli/test.ts';
 
 const note = (code: string, test: string): Finding =>
   asFinding({code, level: 'info', where: 'cluster', params: {test}});

@@ -5,7 +5,7 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterAll, expect, it} from 'vitest';
 import {templateText} from '../../src/assets.ts';
-import {runProgram} from '../../src/cli/program.ts';
+import {runProgram} from '../../src/terminal/cli/program.ts';
 import {fakeIo} from './fake-io.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'hpcha-usage-'));

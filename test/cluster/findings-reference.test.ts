@@ -3,15 +3,15 @@
 import {readdirSync, readFileSync} from 'node:fs';
 import {join, resolve} from 'node:path';
 import {describe, expect, it} from 'vitest';
-import {asFinding} from '../../src/core/finding.ts';
-import {languages} from '../../src/core/message.ts';
-import {advice} from '../../src/text/advice.ts';
-import {catalogue, findingText} from '../../src/text/findings.ts';
-import {chapters} from '../../src/text/findings-reference/chapters.ts';
-import {overrides} from '../../src/text/findings-reference/overrides.ts';
-import {findingsReference, referencePages, severitiesInRule} from '../../src/text/findings-reference/page.ts';
-import {postureLints} from '../../src/text/findings-reference/posture-lints.ts';
-import {rules, ruleText} from '../../src/text/rules.ts';
+import {asFinding} from '../../src/base/core/finding.ts';
+import {languages} from '../../src/base/core/message.ts';
+import {advice} from '../../src/base/text/advice.ts';
+import {catalogue, findingText} from '../../src/base/text/findings.ts';
+import {chapters} from '../../src/base/text/findings-reference/chapters.ts';
+import {overrides} from '../../src/base/text/findings-reference/overrides.ts';
+import {findingsReference, referencePages, severitiesInRule} from '../../src/base/text/findings-reference/page.ts';
+import {postureLints} from '../../src/base/text/findings-reference/posture-lints.ts';
+import {rules, ruleText} from '../../src/base/text/rules.ts';
 
 const root = resolve(import.meta.dirname, '../..');
 const entries = Object.entries(catalogue);
@@ -46,7 +46,7 @@ describe('rules', () => {
     expect(ruleText(asFinding({...finding, code: 'NoSuchCode'}), 'en')).toBeUndefined();
   });
 
-  it.each(['src/text/rules', 'src/text/advice'])('define no code twice in %s', (directory) => {
+  it.each(['src/base/text/rules', 'src/base/text/advice'])('define no code twice in %s', (directory) => {
     const codes = sourcesIn(directory).flatMap(({text}) => text.match(/(?<=^ {2})[A-Z]\w+(?=: )/gm) ?? []);
     expect(codes.length).toBeGreaterThan(100);
     expect(codes.filter((code, index) => codes.indexOf(code) !== index)).toEqual([]);
@@ -83,7 +83,7 @@ describe('overrides', () => {
   });
 
   it('are listed for every planner that marks a refusal as overridable', () => {
-    const planners = [...sourcesIn('src/actions'), ...sourcesIn('src/cluster')].filter(({text}) =>
+    const planners = [...sourcesIn('src/actions'), ...sourcesIn('src/engine/cluster')].filter(({text}) =>
       /\boverridable(: |\(\w+\()/.test(text),
     );
     const unlisted = planners.filter(({text}) => !Object.keys(overrides).some((code) => text.includes(`'${code}'`)));

@@ -4,10 +4,13 @@
 import fc from 'fast-check';
 import {expect, it} from 'vitest';
 import {bootstrapSteps} from '../../src/actions/mariadb/bootstrap-steps.ts';
-import {type BootstrapCase, bootstrapCaseFromEvidence} from '../../src/cluster/galera-bootstrap/bootstrap-case.ts';
-import {decideBootstrap} from '../../src/cluster/galera-bootstrap/decide.ts';
-import {zeroUuid} from '../../src/cluster/mariadb.ts';
-import type {GaleraFacts} from '../../src/core/facts/galera.ts';
+import type {GaleraFacts} from '../../src/base/core/facts/galera.ts';
+import {
+  type BootstrapCase,
+  bootstrapCaseFromEvidence,
+} from '../../src/engine/cluster/galera-bootstrap/bootstrap-case.ts';
+import {decideBootstrap} from '../../src/engine/cluster/galera-bootstrap/decide.ts';
+import {zeroUuid} from '../../src/engine/cluster/mariadb.ts';
 import {configOf, galera, uuidA, uuidB} from '../probes/support/readings.ts';
 
 type Node = {readonly file: GaleraFacts['grastate']; readonly at?: number; readonly uuid?: string};

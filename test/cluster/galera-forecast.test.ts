@@ -1,8 +1,8 @@
 // A server rejoins by IST only if a donor has the same state UUID and still holds the server's next commit.
 
 import {describe, expect, it} from 'vitest';
-import {type ForecastHost, forecastReturn} from '../../src/cluster/galera-forecast.ts';
-import type {GaleraFacts} from '../../src/core/facts/galera.ts';
+import type {GaleraFacts} from '../../src/base/core/facts/galera.ts';
+import {type ForecastHost, forecastReturn} from '../../src/engine/cluster/galera-forecast.ts';
 import {configOf, galera, galeraStatus} from '../probes/support/readings.ts';
 
 const config = configOf();

@@ -1,15 +1,15 @@
-// Status, actions and drills agree on shared facts, because each fact is decided once, in `src/cluster`.
+// Status, actions and drills agree on shared facts, because each fact is decided once, in `src/engine/cluster`.
 
 import {describe, expect, it} from 'vitest';
 import {currentRoles} from '../../src/actions/drills/roles.ts';
 import {vipView as candidates} from '../../src/actions/keepalived/candidates.ts';
 import {agreedMaster, redisNodes} from '../../src/actions/redis/masters.ts';
 import {slurmControl} from '../../src/actions/slurm/control.ts';
-import {vipOwners} from '../../src/cluster/keepalived.ts';
-import {acceptsQueries} from '../../src/cluster/mariadb.ts';
-import {redisHosts} from '../../src/cluster/redis.ts';
-import {sentinelView} from '../../src/cluster/redis-sentinel.ts';
-import {slurmView} from '../../src/cluster/slurm.ts';
+import {vipOwners} from '../../src/engine/cluster/keepalived.ts';
+import {acceptsQueries} from '../../src/engine/cluster/mariadb.ts';
+import {redisHosts} from '../../src/engine/cluster/redis.ts';
+import {sentinelView} from '../../src/engine/cluster/redis-sentinel.ts';
+import {slurmView} from '../../src/engine/cluster/slurm.ts';
 import {seen, withReadings} from '../actions/support/cluster.ts';
 import {config, controller, healthy, hosts, master, owner, redis, replica, vrrp} from '../actions/support/healthy.ts';
 

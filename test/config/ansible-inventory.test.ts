@@ -6,12 +6,12 @@ import {join} from 'node:path';
 import fc from 'fast-check';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {parse} from 'yaml';
-import {importHosts} from '../../src/ansible/import-hosts.ts';
-import {parseList} from '../../src/ansible/read-inventory.ts';
-import {runProgram} from '../../src/cli/program.ts';
-import {loadConfig} from '../../src/config/load.ts';
-import {expandNodeRange, foldNodeRanges} from '../../src/config/node-range.ts';
-import {HpchaError} from '../../src/core/error.ts';
+import {HpchaError} from '../../src/base/core/error.ts';
+import {loadConfig} from '../../src/engine/config/load.ts';
+import {expandNodeRange, foldNodeRanges} from '../../src/engine/config/node-range.ts';
+import {importHosts} from '../../src/terminal/ansible/import-hosts.ts';
+import {parseList} from '../../src/terminal/ansible/read-inventory.ts';
+import {runProgram} from '../../src/terminal/cli/program.ts';
 import {fakeIo} from '../cli/fake-io.ts';
 import {siteFile} from './site-file.ts';
 

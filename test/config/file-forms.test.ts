@@ -6,11 +6,11 @@ import {join} from 'node:path';
 import fc from 'fast-check';
 import {afterAll, describe, expect, it} from 'vitest';
 import {templateText} from '../../src/assets.ts';
-import {yamlText} from '../../src/config/file-text.ts';
-import {reviewConfig, reviewFile} from '../../src/config/load.ts';
-import {romanized} from '../../src/config/romanize.ts';
-import {translate} from '../../src/core/message.ts';
-import {t} from '../../src/text/phrases.ts';
+import {translate} from '../../src/base/core/message.ts';
+import {t} from '../../src/base/text/phrases.ts';
+import {yamlText} from '../../src/engine/config/file-text.ts';
+import {reviewConfig, reviewFile} from '../../src/engine/config/load.ts';
+import {romanized} from '../../src/engine/config/romanize.ts';
 import {oldSample} from './legacy/old-sample.ts';
 
 const today = templateText('config/my_multihead_cluster.yaml').replaceAll('change-me', 'p-own');

@@ -2,9 +2,9 @@
 
 import {describe, expect, it} from 'vitest';
 import {templateText} from '../../src/assets.ts';
-import {reviewConfig} from '../../src/config/load.ts';
-import {formatMessage} from '../../src/config/message.ts';
-import {nearestWord} from '../../src/config/nearest.ts';
+import {reviewConfig} from '../../src/engine/config/load.ts';
+import {formatMessage} from '../../src/engine/config/message.ts';
+import {nearestWord} from '../../src/engine/config/nearest.ts';
 
 const example = templateText('config/my_multihead_cluster.yaml').replaceAll('change-me', 'p-own');
 const messages = (text: string): string => reviewConfig('c.yaml', text, {}).messages.map(formatMessage).join('\n');

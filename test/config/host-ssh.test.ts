@@ -1,7 +1,7 @@
 // A host's own ssh section.
 
 import {expect, it} from 'vitest';
-import {hostSshSchema} from '../../src/config/ssh-schema.ts';
+import {hostSshSchema} from '../../src/engine/config/ssh-schema.ts';
 import {configOf} from '../actions/support/cluster.ts';
 
 it('takes every key that it omits from the top-level section', () => {

@@ -2,9 +2,9 @@
 
 import {expect, it} from 'vitest';
 import {parse} from 'yaml';
-import {checkHosts} from '../../src/config/check-hosts.ts';
-import {checkNetworks} from '../../src/config/check-networks.ts';
-import {addHostToText, removeHostsFromText} from '../../src/config/edit.ts';
+import {checkHosts} from '../../src/engine/config/check-hosts.ts';
+import {checkNetworks} from '../../src/engine/config/check-networks.ts';
+import {addHostToText, removeHostsFromText} from '../../src/engine/config/edit.ts';
 import {withThreeNetworks} from '../actions/support/networks.ts';
 
 function messagesOf(config) {

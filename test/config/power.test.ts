@@ -1,9 +1,9 @@
 // The `power` section.
 
 import {expect, it} from 'vitest';
-import {checkPower} from '../../src/config/check-power.ts';
-import {bmcOf} from '../../src/config/power.ts';
-import {publicConfigText} from '../../src/config/public-config.ts';
+import {checkPower} from '../../src/engine/config/check-power.ts';
+import {bmcOf} from '../../src/engine/config/power.ts';
+import {publicConfigText} from '../../src/engine/config/public-config.ts';
 import {configOf} from '../actions/support/cluster.ts';
 
 const ipmi = {hosts: 'server[1-3]', address: '192.0.2.254', user: 'admin', password: 'bmc-secret'};

@@ -1,9 +1,9 @@
 // The configuration that is stored on controllers gives the same probes and plans, and contains no secrets.
 
 import {describe, expect, it} from 'vitest';
-import {publicConfigText, readPublicConfig, secretValues} from '../../src/config/public-config.ts';
-import {resolveConfig} from '../../src/config/resolve.ts';
-import {clusterSchema} from '../../src/config/schema.ts';
+import {publicConfigText, readPublicConfig, secretValues} from '../../src/engine/config/public-config.ts';
+import {resolveConfig} from '../../src/engine/config/resolve.ts';
+import {clusterSchema} from '../../src/engine/config/schema.ts';
 
 const config = resolveConfig(
   clusterSchema.parse({

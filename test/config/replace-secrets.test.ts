@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import {expect, it} from 'vitest';
 import {parse, stringify} from 'yaml';
-import {replaceSecretsInText} from '../../src/config/replace-secrets.ts';
+import {replaceSecretsInText} from '../../src/engine/config/replace-secrets.ts';
 
 function replaced(text: string, ...keys: string[]): string {
   let count = 0;

@@ -2,8 +2,8 @@
 
 import {describe, expect, it} from 'vitest';
 import {templateText} from '../../src/assets.ts';
-import {reviewConfig} from '../../src/config/load.ts';
-import {secretValues} from '../../src/config/public-config.ts';
+import {reviewConfig} from '../../src/engine/config/load.ts';
+import {secretValues} from '../../src/engine/config/public-config.ts';
 import {referenceEnvironment, referenceSample} from './reference-sample.ts';
 
 const template = templateText('config/my_multihead_cluster.yaml');

@@ -2,11 +2,11 @@
 
 import {describe, expect, it} from 'vitest';
 import {templateText} from '../../src/assets.ts';
-import {allHosts} from '../../src/config/hosts.ts';
-import {reviewConfig} from '../../src/config/load.ts';
-import {publicConfigText, readPublicConfig} from '../../src/config/public-config.ts';
-import type {ClusterConfig} from '../../src/config/schema.ts';
-import {translate} from '../../src/core/message.ts';
+import {translate} from '../../src/base/core/message.ts';
+import {allHosts} from '../../src/engine/config/hosts.ts';
+import {reviewConfig} from '../../src/engine/config/load.ts';
+import {publicConfigText, readPublicConfig} from '../../src/engine/config/public-config.ts';
+import type {ClusterConfig} from '../../src/engine/config/schema.ts';
 
 const example = templateText('config/my_multihead_cluster.yaml').replaceAll('change-me', 'p-own');
 

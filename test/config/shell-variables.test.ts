@@ -6,7 +6,7 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterAll, expect, it} from 'vitest';
 import {templateText} from '../../src/assets.ts';
-import {loadConfig, reviewFile} from '../../src/config/load.ts';
+import {loadConfig, reviewFile} from '../../src/engine/config/load.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'hpcha-shell-'));
 afterAll(() => rmSync(directory, {recursive: true}));

@@ -2,9 +2,9 @@
 
 import {expect, it} from 'vitest';
 import {webPhase} from '../../src/actions/web/deploy.ts';
-import {checkSite} from '../../src/config/check-site.ts';
-import {publicConfigText, secretValues} from '../../src/config/public-config.ts';
-import {webSettingsSchema} from '../../src/web/settings.ts';
+import {checkSite} from '../../src/engine/config/check-site.ts';
+import {publicConfigText, secretValues} from '../../src/engine/config/public-config.ts';
+import {webSettingsSchema} from '../../src/portal/settings.ts';
 import {bareSnapshot, configOf} from '../actions/support/cluster.ts';
 import {fileOn, filesOf, partOf} from '../actions/support/parts.ts';
 

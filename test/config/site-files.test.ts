@@ -3,13 +3,13 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {slurmConf} from '../../src/actions/slurm/conf.ts';
-import {absorb} from '../../src/config/absorb.ts';
-import {parseApp} from '../../src/config/app-schema.ts';
-import {importText} from '../../src/config/legacy/import-text.ts';
-import {reviewConfig} from '../../src/config/load.ts';
-import {formatMessage} from '../../src/config/message.ts';
-import {accountsParentsFirst} from '../../src/core/slurm-account-order.ts';
-import {expandHostlist, hostlistLength} from '../../src/core/slurm-hostlist.ts';
+import {accountsParentsFirst} from '../../src/base/core/slurm-account-order.ts';
+import {expandHostlist, hostlistLength} from '../../src/base/core/slurm-hostlist.ts';
+import {absorb} from '../../src/engine/config/absorb.ts';
+import {parseApp} from '../../src/engine/config/app-schema.ts';
+import {importText} from '../../src/engine/config/legacy/import-text.ts';
+import {reviewConfig} from '../../src/engine/config/load.ts';
+import {formatMessage} from '../../src/engine/config/message.ts';
 import {siteFile} from './site-file.ts';
 
 const review = (text: string) => reviewConfig('c.yaml', text, {});

@@ -1,8 +1,8 @@
 // The warnings about Slurm accounts and QOS that would have no effect, and the hint about the backup repository.
 
 import {expect, it} from 'vitest';
-import {checkSite} from '../../src/config/check-site.ts';
-import {keyName} from '../../src/config/message.ts';
+import {checkSite} from '../../src/engine/config/check-site.ts';
+import {keyName} from '../../src/engine/config/message.ts';
 import {configOf} from '../actions/support/cluster.ts';
 
 function messagesOf(file: Record<string, unknown>): readonly string[] {

@@ -2,8 +2,8 @@
 
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {reviewConfig} from '../../src/config/load.ts';
-import {slurmGres, slurmTime, timeServers} from '../../src/config/spellings.ts';
+import {reviewConfig} from '../../src/engine/config/load.ts';
+import {slurmGres, slurmTime, timeServers} from '../../src/engine/config/spellings.ts';
 import {siteFile} from './site-file.ts';
 
 describe('a time limit of Slurm', () => {

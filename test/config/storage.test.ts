@@ -1,7 +1,7 @@
 // The checks of the section `storage`.
 
 import {expect, it} from 'vitest';
-import {checkStorage} from '../../src/config/check-storage.ts';
+import {checkStorage} from '../../src/engine/config/check-storage.ts';
 import {configOf} from '../actions/support/cluster.ts';
 import {nas, onSiteStorage} from '../actions/support/site-storage.ts';
 

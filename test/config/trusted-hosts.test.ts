@@ -3,8 +3,8 @@
 import fc from 'fast-check';
 import {expect, it} from 'vitest';
 import {volumeOptions} from '../../src/actions/glusterfs/volume-options.ts';
-import {checkTrustedHosts} from '../../src/config/trusted-hosts.ts';
-import {blockPatterns, isInBlock, networkOf, numberToAddress} from '../../src/core/ipv4.ts';
+import {blockPatterns, isInBlock, networkOf, numberToAddress} from '../../src/base/core/ipv4.ts';
+import {checkTrustedHosts} from '../../src/engine/config/trusted-hosts.ts';
 import {configOf} from '../actions/support/cluster.ts';
 
 const trusting = (...trusted: readonly string[]) => configOf(3, {network: {vip: '10.0.0.100', trusted}});

@@ -3,8 +3,8 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {templateText} from '../../src/assets.ts';
-import {reviewConfig} from '../../src/config/load.ts';
-import {formatMessage} from '../../src/config/message.ts';
+import {reviewConfig} from '../../src/engine/config/load.ts';
+import {formatMessage} from '../../src/engine/config/message.ts';
 
 const example = templateText('config/my_multihead_cluster.yaml').replaceAll('change-me', 'p-own');
 

@@ -2,7 +2,7 @@
 
 import {setTimeout as sleep} from 'node:timers/promises';
 import {expect, test} from 'vitest';
-import {mapConcurrently} from '../../src/core/concurrency.ts';
+import {mapConcurrently} from '../../src/base/core/concurrency.ts';
 
 test('results keep the order of the items, and no more items than the limit run concurrently', async () => {
   let running = 0;

@@ -1,7 +1,7 @@
 // A dry run names the shell programs that it would run, instead of printing them.
 
 import {expect, it} from 'vitest';
-import {describeArgv, script} from '../../src/core/argv.ts';
+import {describeArgv, script} from '../../src/base/core/argv.ts';
 
 const program = script('hpcha-delete', 'set -eu\nrm "$1"', 'a b');
 

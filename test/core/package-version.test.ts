@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {displayVersion, isAtLeast, programVersion} from '../../src/core/package-version.ts';
+import {displayVersion, isAtLeast, programVersion} from '../../src/base/core/package-version.ts';
 
 describe('the version of a program in the version of its package', () => {
   it.each([

@@ -1,8 +1,8 @@
 // A Korean particle fits the sound of the name before it, so that a sentence about server1 reads as well as one about server2.
 
 import {describe, expect, it} from 'vitest';
-import {withParticles} from '../../src/core/korean-particles.ts';
-import {fillPlaceholders} from '../../src/core/message.ts';
+import {withParticles} from '../../src/base/core/korean-particles.ts';
+import {fillPlaceholders} from '../../src/base/core/message.ts';
 
 describe('withParticles', () => {
   it.each([

@@ -4,7 +4,7 @@
 import {readFileSync} from 'node:fs';
 import {join, resolve} from 'node:path';
 import {expect, it} from 'vitest';
-import {phrases} from '../../src/text/phrases.ts';
+import {phrases} from '../../src/base/text/phrases.ts';
 import {type Places, sources, textsIn} from '../support/texts-in-source.ts';
 
 const src = resolve(import.meta.dirname, '../../src');
@@ -28,14 +28,20 @@ it('the texts of plans contain no bare English sentence', () => {
 
 it('the configuration errors contain no bare English sentence', () => {
   const names = /^(report|need|what|hint|messageAt|known|unknownKey|expectation)$/;
-  expect(read('what hint', names, 'config')).toEqual([]);
+  expect(read('what hint', names, 'engine/config')).toEqual([]);
 });
 
 it('the messages of runs and their refusals contain no bare English sentence', () => {
   const names =
     /^(what|hint|how|why|wrongInput|notConfirmed|refused|joined|rest|holderText|planDifference|now|lines\.push|(this\.#?)?deps\.progress|this\.progress)$/;
   const files = [
-    ...['actions/registry.ts', 'cli/journal.ts', 'cli/runs.ts', 'cli/run/plan-and-run.ts', 'runner/lock'],
+    ...[
+      'actions/registry.ts',
+      'terminal/cli/journal.ts',
+      'terminal/cli/runs.ts',
+      'terminal/cli/run/plan-and-run.ts',
+      'engine/runner/lock',
+    ],
     ...[
       'audit/chain',
       'audit/verify',
@@ -47,7 +53,7 @@ it('the messages of runs and their refusals contain no bare English sentence', (
       'recheck-plan',
       'announce-change',
       'runner',
-    ].map((name) => `runner/${name}.ts`),
+    ].map((name) => `engine/runner/${name}.ts`),
     ...[
       'preflight',
       'cluster-health',
@@ -60,16 +66,16 @@ it('the messages of runs and their refusals contain no bare English sentence', (
       'dead-man',
       'engine',
       'compose-report',
-    ].map((name) => `runner/drill/${name}.ts`),
+    ].map((name) => `engine/runner/drill/${name}.ts`),
   ];
   expect(read('what hint saw why', names, ...files)).toEqual([]);
 });
 
 it('every format description in the configuration schemas has a translation', () => {
   const named = ['value-schemas', 'schema', 'site-schema', 'web-schema'].flatMap((name) =>
-    [...readFileSync(join(src, 'config', `${name}.ts`), 'utf8').matchAll(/\.regex\([^;]*?\/u?,\s*'([^']+)'/g)].map(
-      ([, kind = '']) => kind.replaceAll('\\\\', '\\'),
-    ),
+    [
+      ...readFileSync(join(src, 'engine/config', `${name}.ts`), 'utf8').matchAll(/\.regex\([^;]*?\/u?,\s*'([^']+)'/g),
+    ].map(([, kind = '']) => kind.replaceAll('\\\\', '\\')),
   );
   expect(named.length).toBeGreaterThan(10);
   expect(named.filter((kind) => !Object.hasOwn(phrases(), kind))).toEqual([]);

@@ -2,13 +2,13 @@
 
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {parseStored, storedJson} from '../../src/core/json.ts';
-import {concat, joinTexts, mapText, Phrase, translate} from '../../src/core/message.ts';
-import {packSecrets, unpackSecrets} from '../../src/operate/runner-input.ts';
-import {type Delta, deltaOf, withDelta} from '../../src/state/delta.ts';
-import {decodeValue, encodeValue} from '../../src/state/json-codec.ts';
-import {phraseOf, phrases, t} from '../../src/text/phrases.ts';
-import {parseAnyStored, recognized} from '../../src/text/stored.ts';
+import {parseStored, storedJson} from '../../src/base/core/json.ts';
+import {concat, joinTexts, mapText, Phrase, translate} from '../../src/base/core/message.ts';
+import {decodeValue, encodeValue} from '../../src/base/text/json-codec.ts';
+import {phraseOf, phrases, t} from '../../src/base/text/phrases.ts';
+import {parseAnyStored, recognized} from '../../src/base/text/stored.ts';
+import {packSecrets, unpackSecrets} from '../../src/engine/operate/runner-input.ts';
+import {type Delta, deltaOf, withDelta} from '../../src/terminal/state/delta.ts';
 
 const stop = t('stop {unit}', {unit: 'nginx'});
 

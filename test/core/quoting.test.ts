@@ -4,7 +4,7 @@
 import {execFileSync} from 'node:child_process';
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {quote, readFstabField} from '../../src/core/quoting.ts';
+import {quote, readFstabField} from '../../src/base/core/quoting.ts';
 
 const special = fc.constantFrom(...` '"$\`\\;&|<>()#%*?[]{}!~=:,-+é한`);
 /** What people choose: mostly letters, with a few signs that some reader takes for more. */

@@ -12,7 +12,7 @@ import {
   type SlurmJobId,
   taskCount,
   tasksToQuery,
-} from '../../src/core/slurm-job.ts';
+} from '../../src/base/core/slurm-job.ts';
 
 const given = {seed: 18, numRuns: 300};
 

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import {expect, test} from 'vitest';
-import {parseClusterRow} from '../../src/core/slurm-registration.ts';
+import {parseClusterRow} from '../../src/base/core/slurm-registration.ts';
 
 test('an empty entry differs from a missing row', () => {
   expect(parseClusterRow('lab|\n', 'lab')).toEqual({controlHost: null});

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {incompleteSequenceLength, terminalText} from '../../src/core/terminal-text.ts';
+import {incompleteSequenceLength, terminalText} from '../../src/base/core/terminal-text.ts';
 
 describe('a terminal shows', () => {
   it.each([

@@ -2,7 +2,7 @@
 
 import {createPrivateKey, createPublicKey, sign, verify} from 'node:crypto';
 import {expect, test} from 'vitest';
-import {tokenKey, tokenSeed} from '../../src/core/token-key.ts';
+import {tokenKey, tokenSeed} from '../../src/base/core/token-key.ts';
 
 test('the public key of the settings checks what the seed has signed', () => {
   const head = Buffer.from('302e020100300506032b657004220420', 'hex');

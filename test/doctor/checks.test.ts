@@ -2,14 +2,14 @@
 
 import fc from 'fast-check';
 import {expect, it} from 'vitest';
-import {doctorJson, doctorText} from '../../src/cli/doctor.ts';
-import {makePaint} from '../../src/cli/paint.ts';
-import {HpchaError} from '../../src/core/error.ts';
-import {problemsBeforeSetup, runChecks} from '../../src/doctor/checks.ts';
-import {inspectHosts} from '../../src/doctor/inspect-hosts.ts';
-import {parseInspection} from '../../src/doctor/inspection.ts';
-import {portFindings} from '../../src/doctor/judge-network.ts';
-import {peerFindings} from '../../src/doctor/judge-peers.ts';
+import {HpchaError} from '../../src/base/core/error.ts';
+import {doctorJson, doctorText} from '../../src/terminal/cli/doctor.ts';
+import {makePaint} from '../../src/terminal/cli/paint.ts';
+import {problemsBeforeSetup, runChecks} from '../../src/terminal/doctor/checks.ts';
+import {inspectHosts} from '../../src/terminal/doctor/inspect-hosts.ts';
+import {parseInspection} from '../../src/terminal/doctor/inspection.ts';
+import {portFindings} from '../../src/terminal/doctor/judge-network.ts';
+import {peerFindings} from '../../src/terminal/doctor/judge-peers.ts';
 import {bareSnapshot, configOf, lost, seen, survey, withReadings} from '../actions/support/cluster.ts';
 
 const config = configOf();

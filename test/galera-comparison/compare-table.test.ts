@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import {expect, it} from 'vitest';
-import {compareTable} from '../../src/web/helpers/galera/compare/compare-table.ts';
+import {compareTable} from '../../src/controller/galera-comparison/compare-table.ts';
 
 type Copy = Record<string, number> | 'missing' | 'unreadable';
 

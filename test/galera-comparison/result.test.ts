@@ -6,7 +6,7 @@ import {expect, it} from 'vitest';
 import {planCompareGalera} from '../../src/actions/mariadb/compare-galera.ts';
 import {comparisonSteps} from '../../src/actions/mariadb/deploy-comparison.ts';
 import {planResolveSplitBrain} from '../../src/actions/mariadb/resolve-split-brain.ts';
-import {parseComparison} from '../../src/core/galera-comparison.ts';
+import {parseComparison} from '../../src/base/core/galera-comparison.ts';
 import {comparisonFindings} from '../../src/probes/mariadb/judge-comparison.ts';
 import {
   bareSnapshot,

@@ -1,7 +1,7 @@
 // A planned operation raises no alert, so it must not hide a service that is still down after it has finished.
 
 import {expect, it} from 'vitest';
-import {isAlarming} from '../../src/core/incident.ts';
+import {isAlarming} from '../../src/base/core/incident.ts';
 import {duringOperation, openRecording} from './rearranged-recording.ts';
 
 const operationEndsAt = 20;

@@ -4,12 +4,12 @@ import {mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync} from 'nod
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {describe, expect, it, onTestFinished, vi} from 'vitest';
-import {emptyHistory} from '../../src/core/cluster-history.ts';
-import {incidentEndTime} from '../../src/core/incident.ts';
-import {availabilityIn, clusterIncidents, distinctIncidents} from '../../src/incidents/merge-history.ts';
-import {recordHistory} from '../../src/incidents/record-history.ts';
-import {parseHistory} from '../../src/report/read-history.ts';
-import {HistoryFile} from '../../src/web/realtime/history-file.ts';
+import {emptyHistory} from '../../src/base/core/cluster-history.ts';
+import {incidentEndTime} from '../../src/base/core/incident.ts';
+import {availabilityIn, clusterIncidents, distinctIncidents} from '../../src/engine/incidents/merge-history.ts';
+import {recordHistory} from '../../src/engine/incidents/record-history.ts';
+import {parseHistory} from '../../src/engine/report/read-history.ts';
+import {HistoryFile} from '../../src/portal/realtime/history-file.ts';
 import {healthy} from '../actions/support/healthy.ts';
 import {buildFinding, buildJudgement, startOfTest} from '../state/builders/judgement.ts';
 

@@ -1,8 +1,8 @@
 // A database without a Primary component is one incident, whether its servers are stopped, waiting or running.
 
 import {expect, it} from 'vitest';
-import {headlines} from '../../src/incidents/summary.ts';
-import {IncidentTracker} from '../../src/incidents/tracker.ts';
+import {headlines} from '../../src/engine/incidents/summary.ts';
+import {IncidentTracker} from '../../src/engine/incidents/tracker.ts';
 import {recordedCluster} from '../support/recorded-cluster.ts';
 
 const warning = (code, where, params = {}) => ({code, where, level: 'warning', params});

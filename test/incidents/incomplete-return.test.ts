@@ -1,8 +1,8 @@
 // After an outage of all controllers, a fault that needs an operator must not be shown as a recovery in progress.
 
 import {expect, it} from 'vitest';
-import {isAlarming} from '../../src/core/incident.ts';
-import {headlines} from '../../src/incidents/summary.ts';
+import {isAlarming} from '../../src/base/core/incident.ts';
+import {headlines} from '../../src/engine/incidents/summary.ts';
 import {lost} from '../probes/support/readings.ts';
 import {duringOperation, openRecording} from './rearranged-recording.ts';
 

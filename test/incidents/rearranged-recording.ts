@@ -1,9 +1,9 @@
 // Rearranges the snapshots of a recording, and judges the new sequence.
 
 import {join} from 'node:path';
-import {readRecording} from '../../src/cli/read-recording.ts';
-import {judgeRecording} from '../../src/cli/replay/rejudge.ts';
-import {withHostReading} from '../../src/core/snapshot.ts';
+import {withHostReading} from '../../src/base/core/snapshot.ts';
+import {readRecording} from '../../src/terminal/cli/read-recording.ts';
+import {judgeRecording} from '../../src/terminal/cli/replay/rejudge.ts';
 import {lost} from '../probes/support/readings.ts';
 import {shiftTimes} from './shift-times.ts';
 

@@ -2,8 +2,8 @@
 
 import {join} from 'node:path';
 import {expect, it} from 'vitest';
-import {readRecording} from '../../src/cli/read-recording.ts';
-import {judgeRecording} from '../../src/cli/replay/rejudge.ts';
+import {readRecording} from '../../src/terminal/cli/read-recording.ts';
+import {judgeRecording} from '../../src/terminal/cli/replay/rejudge.ts';
 import {withUnread} from './rearranged-recording.ts';
 import {shiftTimes} from './shift-times.ts';
 

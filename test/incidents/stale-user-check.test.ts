@@ -1,8 +1,8 @@
 // A failed user check is repeated only after 10 s, so its result outlasts a fault that has just been fixed.
 
 import {expect, it} from 'vitest';
-import {isAlarming} from '../../src/core/incident.ts';
-import {withHostReading} from '../../src/core/snapshot.ts';
+import {isAlarming} from '../../src/base/core/incident.ts';
+import {withHostReading} from '../../src/base/core/snapshot.ts';
 import {openRecording, withUnread} from './rearranged-recording.ts';
 
 const {healthy, judgeEachSecond} = await openRecording('slurmdbd-stopped');

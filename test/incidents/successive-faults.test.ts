@@ -1,9 +1,9 @@
 // A fault that follows another within a minute has its own consequences, and does not keep the first incident open.
 
 import {expect, it} from 'vitest';
-import {currentStage, isAlarming} from '../../src/core/incident.ts';
-import {formatClock} from '../../src/core/quantity.ts';
-import {headlines, incidentSummary} from '../../src/incidents/summary.ts';
+import {currentStage, isAlarming} from '../../src/base/core/incident.ts';
+import {formatClock} from '../../src/base/core/quantity.ts';
+import {headlines, incidentSummary} from '../../src/engine/incidents/summary.ts';
 import {openRecording} from './rearranged-recording.ts';
 
 const repeated = (snapshot, seconds: number) => Array.from({length: seconds}, () => snapshot);

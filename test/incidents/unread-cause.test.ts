@@ -1,8 +1,8 @@
 // A cause that can no longer be read has not cleared, so its incident must not be reported as recovering or recovered.
 
 import {expect, it} from 'vitest';
-import {currentStage, isAlarming} from '../../src/core/incident.ts';
-import {headlines, incidentSummary} from '../../src/incidents/summary.ts';
+import {currentStage, isAlarming} from '../../src/base/core/incident.ts';
+import {headlines, incidentSummary} from '../../src/engine/incidents/summary.ts';
 import {openRecording, timedOut, withUnread} from './rearranged-recording.ts';
 
 function withAllUnreachable(snapshot) {

@@ -1,10 +1,10 @@
 // The key table: one meaning a key on every layer, everything explained, nothing dangerous by accident.
 
 import {describe, expect, it} from 'vitest';
-import {commandIds, scopes} from '../../src/core/command.ts';
-import {commandsIn, commandTable, findCommand, takesText} from '../../src/keys/command-table.ts';
-import {isUnmarkedPaste, type KeyPress, readKeys} from '../../src/keys/key-press.ts';
-import {uiTextIfAny} from '../../src/text/console.ts';
+import {commandIds, scopes} from '../../src/base/core/command.ts';
+import {uiTextIfAny} from '../../src/base/text/console.ts';
+import {commandsIn, commandTable, findCommand, takesText} from '../../src/terminal/keys/command-table.ts';
+import {isUnmarkedPaste, type KeyPress, readKeys} from '../../src/terminal/keys/key-press.ts';
 
 const press = (name: string, alone = true): KeyPress => ({name, text: name.length === 1 ? name : '', alone});
 

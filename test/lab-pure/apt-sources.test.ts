@@ -1,7 +1,7 @@
 // Which mirror the lab asks: the host's own, read from either format of apt's sources.
 
 import {describe, expect, it} from 'vitest';
-import {findMirrors, parseDeb822, parseOneLine} from '../../src/bundle/apt-sources.ts';
+import {findMirrors, parseDeb822, parseOneLine} from '../../src/engine/bundle/apt-sources.ts';
 
 const fallback = {main: 'http://deb.debian.org/debian', security: 'http://deb.debian.org/debian-security'};
 

@@ -1,7 +1,7 @@
 // The YAML of a lab must be one that the configuration accepts without a word.
 
 import {describe, expect, it} from 'vitest';
-import {reviewConfig} from '../../src/config/load.ts';
+import {reviewConfig} from '../../src/engine/config/load.ts';
 import {clusterYaml, newPasswords} from '../../src/lab/cluster-yaml.ts';
 import {hostSpecs} from '../../src/lab/naming.ts';
 import {labPaths, labRoot} from '../../src/lab/paths.ts';

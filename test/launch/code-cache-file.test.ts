@@ -15,7 +15,7 @@ import {
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
-import {codeCachePath, readCodeCache, writeCodeCache} from '../../src/launch/code-cache-file.ts';
+import {codeCachePath, readCodeCache, writeCodeCache} from '../../src/terminal/launch/code-cache-file.ts';
 
 const isRoot = process.getuid?.() === 0;
 const nobody = 65_534;

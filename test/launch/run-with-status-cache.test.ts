@@ -2,9 +2,9 @@ import {existsSync, mkdtempSync, rmSync, statSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, beforeEach, expect, it} from 'vitest';
-import {readCodeCache, writeCodeCache} from '../../src/launch/code-cache-file.ts';
-import {runWithStatusCache} from '../../src/launch/run-with-status-cache.ts';
-import {fullStatusChannel} from '../../src/launch/status-run.ts';
+import {readCodeCache, writeCodeCache} from '../../src/terminal/launch/code-cache-file.ts';
+import {runWithStatusCache} from '../../src/terminal/launch/run-with-status-cache.ts';
+import {fullStatusChannel} from '../../src/terminal/launch/status-run.ts';
 
 let directory = '';
 let path = '';

@@ -2,10 +2,10 @@
 
 import {readFileSync} from 'node:fs';
 import {expect, it} from 'vitest';
-import {webServices} from '../../src/core/web/services.ts';
-import {fromAsset, toAsset} from '../../src/launch/script-asset.ts';
-import {scriptFor, scripts} from '../../src/launch/scripts.ts';
-import {pageServices} from '../../src/web/pages/register-pages.ts';
+import {webServices} from '../../src/base/core/web/services.ts';
+import {pageServices} from '../../src/portal/pages/register-pages.ts';
+import {fromAsset, toAsset} from '../../src/terminal/launch/script-asset.ts';
+import {scriptFor, scripts} from '../../src/terminal/launch/scripts.ts';
 
 it.each(webServices)('starts $name from a script that contains it', ({name}) => {
   const loaders = name in pageServices ? 'pageServices' : `{${name}:`;

@@ -2,7 +2,7 @@
 
 import {setTimeout as sleep} from 'node:timers/promises';
 import {afterAll, beforeAll, expect, it} from 'vitest';
-import {type Entry, isClosed} from '../../src/web/alerts/outbox.ts';
+import {type Entry, isClosed} from '../../src/portal/alerts/outbox.ts';
 import {statusOf} from '../lab/support/cli.ts';
 import {type Mail, mailPort, receiveMail} from '../lab/support/mail-server.ts';
 import {type OwnLab, ownLab} from '../lab/support/own-lab.ts';

@@ -5,10 +5,10 @@ import {join} from 'node:path';
 import {execa} from 'execa';
 import {afterAll, beforeAll, expect, it} from 'vitest';
 import {parse} from 'yaml';
-import {loadConfig} from '../../src/config/load.ts';
+import {loadConfig} from '../../src/engine/config/load.ts';
+import {debianProgram} from '../browser/chromium/open-browser.ts';
 import {cli} from '../lab/support/cli.ts';
 import {type OwnLab, ownLab} from '../lab/support/own-lab.ts';
-import {debianProgram} from '../web-ui/browser/open-browser.ts';
 
 let site: OwnLab;
 const path = (name: string) => join(site.lab.paths.dir, 'ansible', name);

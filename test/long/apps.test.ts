@@ -8,7 +8,7 @@ import {basename, join} from 'node:path';
 import type {Page} from 'playwright-core';
 import {afterAll, afterEach, beforeAll, beforeEach, expect, it} from 'vitest';
 import {WebSocket} from 'ws';
-import type {AppSession} from '../../src/web/apps/sessions.ts';
+import type {AppSession} from '../../src/portal/apps/sessions.ts';
 import {cli} from '../lab/support/cli.ts';
 import type {OwnLab} from '../lab/support/own-lab.ts';
 import {ownLab} from '../lab/support/own-lab.ts';

@@ -2,7 +2,7 @@
 
 import {afterAll, beforeAll, expect, it} from 'vitest';
 import {cpuPrioritySettings} from '../../src/actions/cpu-priority.ts';
-import {galeraNice} from '../../src/core/galera-recovery.ts';
+import {galeraNice} from '../../src/base/core/galera-recovery.ts';
 import {type OwnLab, ownLab} from '../lab/support/own-lab.ts';
 
 let site: OwnLab;

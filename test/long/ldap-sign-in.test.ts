@@ -4,13 +4,13 @@ import {mkdirSync, readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {execa} from 'execa';
 import {afterAll, beforeAll, expect, it} from 'vitest';
-import {hostMirrors} from '../../src/bundle/apt-sources.ts';
+import {hostMirrors} from '../../src/engine/bundle/apt-sources.ts';
 import {downloadPackages} from '../../src/lab/download.ts';
 import {DEFAULT_RELEASE} from '../../src/lab/packages.ts';
 import {cli} from '../lab/support/cli.ts';
 import {type OwnLab, ownLab} from '../lab/support/own-lab.ts';
 import {WebVisitor} from '../lab/support/web-visitor.ts';
-import {appCode} from '../web/support/memory-sign-in.ts';
+import {appCode} from '../portal/support/memory-sign-in.ts';
 
 const controllers = ['server1', 'server2', 'server3'];
 const kim = {name: 'kim', password: 'only the directory knows'};

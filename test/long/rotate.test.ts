@@ -4,11 +4,11 @@ import {readdirSync, readFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {afterAll, beforeAll, describe, expect, it, vi} from 'vitest';
 import {parse} from 'yaml';
-import {stateDirectory} from '../../src/runner/record/run-directory.ts';
+import {stateDirectory} from '../../src/engine/runner/record/run-directory.ts';
 import {type OwnLab, ownLab, startLoad} from '../lab/support/own-lab.ts';
 import {controllers} from '../lab/support/slurm-lease.ts';
 import {administrator, person} from '../lab/support/web-people.ts';
-import {appCode} from '../web/support/memory-sign-in.ts';
+import {appCode} from '../portal/support/memory-sign-in.ts';
 import {trustSnapshotStore} from './support/snapshot-store.ts';
 
 let site: OwnLab;

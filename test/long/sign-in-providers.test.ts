@@ -7,8 +7,8 @@ import {join} from 'node:path';
 import {execa} from 'execa';
 import Provider from 'oidc-provider';
 import {expect, it, onTestFinished} from 'vitest';
-import {makeTestAuth, type TestAuth} from '../web/support/test-auth.ts';
-import {testOrigin} from '../web/support/test-service.ts';
+import {makeTestAuth, type TestAuth} from '../portal/support/test-auth.ts';
+import {testOrigin} from '../portal/support/test-service.ts';
 
 const groups = {claim: 'groups', roles: {staff: 'admin'}, bind_unix: false} as const;
 const start = `${testOrigin}/api/auth/oidc/start`;

@@ -3,8 +3,8 @@
 import {mkdirSync, readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {afterAll, beforeAll, expect, it, onTestFinished} from 'vitest';
-import type {Finding} from '../../src/core/finding.ts';
-import {userChecksDirectory} from '../../src/core/user-checks.ts';
+import type {Finding} from '../../src/base/core/finding.ts';
+import {userChecksDirectory} from '../../src/base/core/user-checks.ts';
 import {cli, statusOf} from '../lab/support/cli.ts';
 import {type Mail, mailPort, receiveMail} from '../lab/support/mail-server.ts';
 import type {OwnLab} from '../lab/support/own-lab.ts';

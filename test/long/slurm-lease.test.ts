@@ -1,7 +1,7 @@
 // Repairs and changes of the lease's voters on a real cluster, each with the queue and a running job intact.
 
 import {afterAll, beforeAll, expect, it, onTestFinished} from 'vitest';
-import {leasePaths} from '../../src/core/slurm-lease.ts';
+import {leasePaths} from '../../src/base/core/slurm-lease.ts';
 import {labRelease} from '../lab/support/deployed-lab.ts';
 import {type OwnLab, ownLab} from '../lab/support/own-lab.ts';
 import {controllers, slurmOn} from '../lab/support/slurm-lease.ts';

@@ -1,7 +1,7 @@
 // On two controllers without a witness, only `takeover-slurm` moves slurmctld, and no move loses the queue.
 
 import {afterAll, beforeAll, expect, it, vi} from 'vitest';
-import {manualFailover} from '../../src/core/slurm-manual-failover.ts';
+import {manualFailover} from '../../src/base/core/slurm-manual-failover.ts';
 import {statusOf} from '../lab/support/cli.ts';
 import {type OwnLab, ownLab} from '../lab/support/own-lab.ts';
 

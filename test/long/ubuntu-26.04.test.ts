@@ -1,7 +1,7 @@
 // A cluster on hosts with the tools and the MariaDB of Ubuntu 26.04, and with the habits of hardened servers.
 
 import {afterAll, beforeAll, expect, it} from 'vitest';
-import {sudoRefusal} from '../../src/transport/root-rights.ts';
+import {sudoRefusal} from '../../src/engine/transport/root-rights.ts';
 import {type OwnLab, ownLab} from '../lab/support/own-lab.ts';
 
 const traits = 'quick,ubuntu-26.04,user,tmp-noexec,umask-077,cloud-hosts,auto-updates';

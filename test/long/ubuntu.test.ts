@@ -3,7 +3,7 @@
 import {writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
-import {type DrillReport, worstRto} from '../../src/core/drill/report.ts';
+import {type DrillReport, worstRto} from '../../src/base/core/drill/report.ts';
 import {type Lab, openLab} from '../../src/lab/handle.ts';
 import {acted} from '../lab/support/acts.ts';
 import {cli, statusOf, untilCalm, untilGreen} from '../lab/support/cli.ts';

@@ -1,7 +1,7 @@
 // An upgrade of packages within a release, while all services receive writes.
 
 import {afterAll, beforeAll, expect, it} from 'vitest';
-import {inProgressDirectory} from '../../src/core/written-files.ts';
+import {inProgressDirectory} from '../../src/base/core/written-files.ts';
 import {type OwnLab, ownLab, startLoad} from '../lab/support/own-lab.ts';
 import {controllers, slurmOn} from '../lab/support/slurm-lease.ts';
 import {hosts, outdatedDaemons} from '../lab/support/upgrades.ts';

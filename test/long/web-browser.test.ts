@@ -6,12 +6,12 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import type {Page} from 'playwright-core';
 import {afterAll, afterEach, beforeAll, describe, expect, it} from 'vitest';
+import type {Reads} from '../browser/chromium/open-browser.ts';
 import {cli, statusOf} from '../lab/support/cli.ts';
 import {cuttableLine} from '../lab/support/cuttable-line.ts';
 import {type DeployedLab, deployedLab} from '../lab/support/deployed-lab.ts';
 import {fillSignIn, openSite, type SiteBrowser, signInOn, slowUploads} from '../lab/support/web-browser.ts';
 import {administrator, makeUnixAccount, oneTimePassword, type Person, person} from '../lab/support/web-people.ts';
-import type {Reads} from '../web-ui/browser/open-browser.ts';
 
 let world: DeployedLab;
 let site: SiteBrowser;

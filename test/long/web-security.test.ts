@@ -1,13 +1,13 @@
-// Tests the portal's defences on real controllers, through nginx and on the services' own ports. test/web has the cases
+// Tests the portal's defences on real controllers, through nginx and on the services' own ports. test/portal has the cases
 // that need no controllers, and test/lab/cluster/web-access.test.ts has those that run in CI.
 
 import {createHmac, generateKeyPairSync, sign} from 'node:crypto';
 import {rmSync, writeFileSync} from 'node:fs';
 import {beforeAll, describe, expect, it} from 'vitest';
 import {WebSocket} from 'ws';
-import {Secret} from '../../src/core/secret.ts';
-import {makeSignToken} from '../../src/web/auth/tokens.ts';
-import {settingsPath, webSettingsSchema} from '../../src/web/settings.ts';
+import {Secret} from '../../src/base/core/secret.ts';
+import {makeSignToken} from '../../src/portal/auth/tokens.ts';
+import {settingsPath, webSettingsSchema} from '../../src/portal/settings.ts';
 import {statusOf} from '../lab/support/cli.ts';
 import {type DeployedLab, deployedLab} from '../lab/support/deployed-lab.ts';
 import {rawStatus, talk} from '../lab/support/raw-client.ts';

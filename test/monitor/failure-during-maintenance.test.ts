@@ -1,8 +1,8 @@
 // server3 has lost power while server2 is in maintenance. The scene was recorded in the lab.
 
 import {expect, it} from 'vitest';
-import {headlines} from '../../src/incidents/summary.ts';
-import {IncidentTracker} from '../../src/incidents/tracker.ts';
+import {headlines} from '../../src/engine/incidents/summary.ts';
+import {IncidentTracker} from '../../src/engine/incidents/tracker.ts';
 import {judgeRecordedStatus} from '../support/recorded-status.ts';
 
 const {config, snapshot, raw} = await judgeRecordedStatus(

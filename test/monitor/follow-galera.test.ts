@@ -2,9 +2,9 @@
 
 import {readFileSync} from 'node:fs';
 import {expect, it} from 'vitest';
-import {collect} from '../../src/monitor/collect.ts';
-import {withStalledDatabases} from '../../src/monitor/follow-galera.ts';
-import {readTwice} from '../../src/monitor/read-twice.ts';
+import {collect} from '../../src/engine/monitor/collect.ts';
+import {withStalledDatabases} from '../../src/engine/monitor/follow-galera.ts';
+import {readTwice} from '../../src/engine/monitor/read-twice.ts';
 import {galeraChecks} from '../../src/probes/mariadb/checks.ts';
 import {pause} from '../../src/probes/pause.ts';
 import {labConfig} from '../support/lab-config.ts';

@@ -1,9 +1,9 @@
 // With two of three controllers off, the first line names that cause. The scene was recorded in the lab.
 
 import {expect, it} from 'vitest';
-import {headlines, incidentSummary} from '../../src/incidents/summary.ts';
-import {IncidentTracker} from '../../src/incidents/tracker.ts';
-import {withMajorityLoss} from '../../src/monitor/majority-loss.ts';
+import {headlines, incidentSummary} from '../../src/engine/incidents/summary.ts';
+import {IncidentTracker} from '../../src/engine/incidents/tracker.ts';
+import {withMajorityLoss} from '../../src/engine/monitor/majority-loss.ts';
 import {configOf} from '../actions/support/cluster.ts';
 import {judgeRecordedStatus} from '../support/recorded-status.ts';
 

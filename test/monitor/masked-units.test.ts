@@ -1,7 +1,7 @@
 // The remedy for a masked unit depends on who has masked it.
 
 import {expect, it} from 'vitest';
-import {withMaintenanceRemedy} from '../../src/monitor/remedies.ts';
+import {withMaintenanceRemedy} from '../../src/engine/monitor/remedies.ts';
 import {unitFindings} from '../../src/probes/host/judge-units.ts';
 import {seen} from '../actions/support/cluster.ts';
 

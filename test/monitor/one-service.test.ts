@@ -1,9 +1,9 @@
 // `status --service`. test/long/outages.test.ts causes such failures on real services.
 
 import {expect, it} from 'vitest';
-import {emptySnapshot} from '../../src/core/snapshot.ts';
-import {judge} from '../../src/monitor/judge.ts';
-import {judgeOneService} from '../../src/monitor/one-service.ts';
+import {emptySnapshot} from '../../src/base/core/snapshot.ts';
+import {judge} from '../../src/engine/monitor/judge.ts';
+import {judgeOneService} from '../../src/engine/monitor/one-service.ts';
 import {configOf, healthy, seen} from '../probes/support/readings.ts';
 
 const config = configOf();

@@ -1,7 +1,7 @@
 // The time that `status` gives its second collection while a controller is unreachable.
 
 import {expect, it} from 'vitest';
-import {timeoutAfterLossMs} from '../../src/monitor/read-twice.ts';
+import {timeoutAfterLossMs} from '../../src/engine/monitor/read-twice.ts';
 
 it.each([
   [3000, 1000],

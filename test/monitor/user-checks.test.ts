@@ -2,10 +2,10 @@
 
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {userActivityLevels} from '../../src/monitor/user-checks/activities.ts';
-import {userCheckFindings} from '../../src/monitor/user-checks/findings.ts';
+import {findingText} from '../../src/base/text/findings.ts';
+import {userActivityLevels} from '../../src/engine/monitor/user-checks/activities.ts';
+import {userCheckFindings} from '../../src/engine/monitor/user-checks/findings.ts';
 import {parseUserChecks} from '../../src/probes/host/read-user-checks.ts';
-import {findingText} from '../../src/text/findings.ts';
 import {configOf, seen} from '../probes/support/readings.ts';
 
 const passed = (name) => ({name, ageSeconds: 5, failures: 0, error: '', logs: []});

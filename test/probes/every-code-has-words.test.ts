@@ -2,11 +2,11 @@
 
 import {readdirSync, readFileSync} from 'node:fs';
 import {describe, expect, it} from 'vitest';
-import type {Messages} from '../../src/core/message.ts';
-import {keepalivedMessages} from '../../src/text/findings/keepalived.ts';
-import {redisMessages} from '../../src/text/findings/redis.ts';
-import {slurmMessages} from '../../src/text/findings/slurm.ts';
-import {slurmLeaseMessages} from '../../src/text/findings/slurm-lease.ts';
+import type {Messages} from '../../src/base/core/message.ts';
+import {keepalivedMessages} from '../../src/base/text/findings/keepalived.ts';
+import {redisMessages} from '../../src/base/text/findings/redis.ts';
+import {slurmMessages} from '../../src/base/text/findings/slurm.ts';
+import {slurmLeaseMessages} from '../../src/base/text/findings/slurm-lease.ts';
 
 const cases: readonly {folder: string; messages: Messages}[] = [
   {folder: 'redis', messages: redisMessages},

@@ -1,7 +1,7 @@
 // The findings for a slurmctld that exits with a fatal error, and for a missing firewall table.
 
 import {expect, it} from 'vitest';
-import {judge} from '../../src/monitor/judge.ts';
+import {judge} from '../../src/engine/monitor/judge.ts';
 import {seen, unit, withReadings} from '../actions/support/cluster.ts';
 import {recordedCluster} from '../support/recorded-cluster.ts';
 

@@ -1,9 +1,9 @@
 // The cell of a service that is disabled on a controller shows that.
 
 import {expect, it} from 'vitest';
-import {services} from '../../src/core/service.ts';
-import {judge} from '../../src/monitor/judge.ts';
-import {initialSnapshot} from '../../src/monitor/poll-tasks.ts';
+import {services} from '../../src/base/core/service.ts';
+import {judge} from '../../src/engine/monitor/judge.ts';
+import {initialSnapshot} from '../../src/engine/monitor/poll-tasks.ts';
 import {configOf} from '../actions/support/cluster.ts';
 
 it.each(services.filter((id) => id !== 'host'))('%s', (id) => {

@@ -1,8 +1,8 @@
 // For Redis, Slurm and the VIP: what was not read is never ok, and no reading crashes a judge.
 
 import {describe, expect, it} from 'vitest';
-import type {Reading} from '../../src/core/reading.ts';
-import type {Snapshot} from '../../src/core/snapshot.ts';
+import type {Reading} from '../../src/base/core/reading.ts';
+import type {Snapshot} from '../../src/base/core/snapshot.ts';
 import type {JudgeService} from '../../src/probes/judge-types.ts';
 import {judgeKeepalived} from '../../src/probes/keepalived/judge.ts';
 import {judgeRedis} from '../../src/probes/redis/judge.ts';

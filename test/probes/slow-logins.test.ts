@@ -1,7 +1,7 @@
 // A survey waits for a slow login, but not for a refused one.
 
 import {afterEach, beforeEach, expect, it, vi} from 'vitest';
-import {HpchaError} from '../../src/core/error.ts';
+import {HpchaError} from '../../src/base/core/error.ts';
 import {awaitLogin} from '../../src/probes/slow-logins.ts';
 
 beforeEach(() => void vi.useFakeTimers());

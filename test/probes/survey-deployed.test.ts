@@ -1,7 +1,7 @@
 // Reading what a host has deployed. The outputs of ss are from Debian 12.
 
 import {expect, it} from 'vitest';
-import {pamAdoptComment, vipHostKeyPath, vipSshRulesPath} from '../../src/core/deployed-choices.ts';
+import {pamAdoptComment, vipHostKeyPath, vipSshRulesPath} from '../../src/base/core/deployed-choices.ts';
 import {readDeployed} from '../../src/probes/survey/read-deployed.ts';
 import {configOf} from '../actions/support/cluster.ts';
 

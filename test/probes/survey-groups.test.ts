@@ -3,7 +3,7 @@
 import {readFileSync} from 'node:fs';
 import fc from 'fast-check';
 import {expect, it} from 'vitest';
-import {parseMembershipRecord} from '../../src/core/memberships.ts';
+import {parseMembershipRecord} from '../../src/base/core/memberships.ts';
 import {parseGroups, readGroups} from '../../src/probes/survey/read-groups.ts';
 import {configOf} from '../actions/support/cluster.ts';
 

@@ -4,12 +4,12 @@ import {mkdtempSync, readFileSync, rmSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterAll, describe, expect, it} from 'vitest';
-import {HpchaError} from '../../src/core/error.ts';
-import {csvField, reportCsv} from '../../src/report/csv.ts';
-import {documentOf} from '../../src/report/document.ts';
-import {reportHtml} from '../../src/report/html.ts';
-import {readReport} from '../../src/report/read-report.ts';
-import {abortError} from '../../src/transport/errors.ts';
+import {HpchaError} from '../../src/base/core/error.ts';
+import {csvField, reportCsv} from '../../src/engine/report/csv.ts';
+import {documentOf} from '../../src/engine/report/document.ts';
+import {reportHtml} from '../../src/engine/report/html.ts';
+import {readReport} from '../../src/engine/report/read-report.ts';
+import {abortError} from '../../src/engine/transport/errors.ts';
 import {fakeControllers} from '../workload/fake-controllers.ts';
 
 const history = readFileSync(new URL('../incidents/history-1.jsonl', import.meta.url), 'utf8');

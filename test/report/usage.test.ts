@@ -2,8 +2,8 @@
 
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {periodBoundaries} from '../../src/report/period.ts';
-import {figuresOf, MonthUsage} from '../../src/report/usage.ts';
+import {periodBoundaries} from '../../src/engine/report/period.ts';
+import {figuresOf, MonthUsage} from '../../src/engine/report/usage.ts';
 
 const hour = 3600;
 const origin = 1_800_000_000;

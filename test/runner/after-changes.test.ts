@@ -2,8 +2,8 @@
 // stopped.
 
 import {expect, it} from 'vitest';
+import {mountKind} from '../../src/engine/runner/operations/mount.ts';
 import {keepalivedChecks} from '../../src/probes/keepalived/checks.ts';
-import {mountKind} from '../../src/runner/operations/mount.ts';
 
 const {signal} = new AbortController();
 

@@ -6,7 +6,7 @@ import {tmpdir} from 'node:os';
 import {join, matchesGlob} from 'node:path';
 import {expect, it, onTestFinished} from 'vitest';
 import {render} from '../../src/actions/render.ts';
-import {appendScript, auditFile, readAudit} from '../../src/runner/audit/replicas.ts';
+import {appendScript, auditFile, readAudit} from '../../src/engine/runner/audit/replicas.ts';
 
 it('keeps every entry through several rotations, and reads them all back in order', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'hpcha-audit-'));

@@ -8,7 +8,7 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {connect, createServer, type TLSSocket} from 'node:tls';
 import {describe, expect, onTestFinished, test} from 'vitest';
-import {createCertificateAuthority} from '../../src/runner/certificate-authority.ts';
+import {createCertificateAuthority} from '../../src/engine/runner/certificate-authority.ts';
 
 const now = Date.UTC(2026, 0, 15);
 const day = 24 * 3600 * 1000;

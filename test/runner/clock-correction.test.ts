@@ -1,8 +1,8 @@
 // A correction of the wall clock changes no deadline of a run.
 
 import {expect, it} from 'vitest';
-import {executePlan} from '../../src/runner/execute-plan.ts';
-import {startHeartbeat} from '../../src/runner/lock/heartbeat.ts';
+import {executePlan} from '../../src/engine/runner/execute-plan.ts';
+import {startHeartbeat} from '../../src/engine/runner/lock/heartbeat.ts';
 import {FakeCluster, never, plan, stage, step} from './fake-cluster.ts';
 
 const hourMs = 3_600_000;

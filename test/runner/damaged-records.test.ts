@@ -5,10 +5,10 @@ import {appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from '
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {expect, it, onTestFinished} from 'vitest';
-import {writeAudit} from '../../src/runner/audit/replicas.ts';
-import {parseRunEvent} from '../../src/runner/record/follow-journal.ts';
-import {makeRunDirectory} from '../../src/runner/record/run-directory.ts';
-import {damagedRuns, listMetas} from '../../src/runner/record/run-meta.ts';
+import {writeAudit} from '../../src/engine/runner/audit/replicas.ts';
+import {parseRunEvent} from '../../src/engine/runner/record/follow-journal.ts';
+import {makeRunDirectory} from '../../src/engine/runner/record/run-directory.ts';
+import {damagedRuns, listMetas} from '../../src/engine/runner/record/run-meta.ts';
 
 function scratch(): string {
   const folder = mkdtempSync(join(tmpdir(), 'hpcha-damaged-'));

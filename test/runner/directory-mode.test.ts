@@ -5,8 +5,8 @@ import {chmodSync, mkdtempSync, rmSync, statSync} from 'node:fs';
 import {tmpdir, userInfo} from 'node:os';
 import {join} from 'node:path';
 import {afterAll, expect, it} from 'vitest';
-import {applyOperation} from '../../src/runner/operations/registry.ts';
-import {makePermit} from '../../src/runner/permit.ts';
+import {applyOperation} from '../../src/engine/runner/operations/registry.ts';
+import {makePermit} from '../../src/engine/runner/permit.ts';
 import {FakeCluster, never} from './fake-cluster.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'hpcha-directory-'));

@@ -1,9 +1,9 @@
 // Executing a plan: the order of steps, stopping at the first failure, verified success and idempotence.
 
 import {describe, expect, it} from 'vitest';
-import {HpchaError} from '../../src/core/error.ts';
-import type {Operation} from '../../src/core/operation.ts';
-import {executePlan} from '../../src/runner/execute-plan.ts';
+import {HpchaError} from '../../src/base/core/error.ts';
+import type {Operation} from '../../src/base/core/operation.ts';
+import {executePlan} from '../../src/engine/runner/execute-plan.ts';
 import {FakeCluster, file, never, plan, stage, step} from './fake-cluster.ts';
 
 const start = (unit: string, clears: readonly string[] = []): Operation => ({

@@ -1,14 +1,14 @@
 // A few in-memory hosts, a clock that does not wait, and builders for small plans.
 
-import type {CheckResult} from '../../src/core/check.ts';
-import type {Operation} from '../../src/core/operation.ts';
-import type {Plan, Stage, Step} from '../../src/core/plan.ts';
-import type {RunEventBody} from '../../src/core/run-event.ts';
-import {Secret} from '../../src/core/secret.ts';
-import type {Clock} from '../../src/runner/clock.ts';
-import type {ExecuteDeps} from '../../src/runner/execute-plan.ts';
-import {makePermit} from '../../src/runner/permit.ts';
-import type {CheckRegistry, RunCheck} from '../../src/transport/host.ts';
+import type {CheckResult} from '../../src/base/core/check.ts';
+import type {Operation} from '../../src/base/core/operation.ts';
+import type {Plan, Stage, Step} from '../../src/base/core/plan.ts';
+import type {RunEventBody} from '../../src/base/core/run-event.ts';
+import {Secret} from '../../src/base/core/secret.ts';
+import type {Clock} from '../../src/engine/runner/clock.ts';
+import type {ExecuteDeps} from '../../src/engine/runner/execute-plan.ts';
+import {makePermit} from '../../src/engine/runner/permit.ts';
+import type {CheckRegistry, RunCheck} from '../../src/engine/transport/host.ts';
 import {FakeHost} from './fake-host.ts';
 
 /** Sleeping only moves its hands, and lets everything that waits take its turn. */

@@ -1,8 +1,8 @@
 // An in-memory host for tests of the Runner, with files, units, packages, restart markers, a lock and injectable
 // faults.
 
-import type {Argv} from '../../src/core/argv.ts';
-import {HpchaError} from '../../src/core/error.ts';
+import type {Argv} from '../../src/base/core/argv.ts';
+import {HpchaError} from '../../src/base/core/error.ts';
 import type {
   HostConnection,
   HostInspector,
@@ -11,7 +11,7 @@ import type {
   Output,
   RedisReply,
   SqlRow,
-} from '../../src/transport/host.ts';
+} from '../../src/engine/transport/host.ts';
 
 type FakeFile = {readonly content: string; readonly mode: string; readonly owner: string; readonly group: string};
 

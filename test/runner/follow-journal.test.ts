@@ -4,11 +4,18 @@ import {appendFile, mkdtemp, rm, writeFile} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
-import type {RunEvent} from '../../src/core/run-event.ts';
-import {systemClock} from '../../src/runner/clock.ts';
-import {followJournal} from '../../src/runner/record/follow-journal.ts';
-import {makeRunDirectory, runDirectory, runIds} from '../../src/runner/record/run-directory.ts';
-import {findRun, listMetas, processStart, pruneRuns, runState, writeMeta} from '../../src/runner/record/run-meta.ts';
+import type {RunEvent} from '../../src/base/core/run-event.ts';
+import {systemClock} from '../../src/engine/runner/clock.ts';
+import {followJournal} from '../../src/engine/runner/record/follow-journal.ts';
+import {makeRunDirectory, runDirectory, runIds} from '../../src/engine/runner/record/run-directory.ts';
+import {
+  findRun,
+  listMetas,
+  processStart,
+  pruneRuns,
+  runState,
+  writeMeta,
+} from '../../src/engine/runner/record/run-meta.ts';
 import {never} from './fake-cluster.ts';
 
 let state: string;

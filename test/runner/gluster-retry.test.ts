@@ -1,7 +1,7 @@
 // The gluster commands of a plan wait for the lock of the pool.
 
 import {expect, it} from 'vitest';
-import {execKind} from '../../src/runner/operations/exec.ts';
+import {execKind} from '../../src/engine/runner/operations/exec.ts';
 
 const {signal} = new AbortController();
 const busy = 'Another transaction is in progress for data_volume. Please try again after some time.';

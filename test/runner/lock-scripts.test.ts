@@ -5,7 +5,7 @@ import {existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, beforeEach, expect, it} from 'vitest';
-import {commitScript} from '../../src/runner/lock/lock-scripts.ts';
+import {commitScript} from '../../src/engine/runner/lock/lock-scripts.ts';
 
 let folder: string;
 

@@ -2,12 +2,12 @@
 
 import {describe, expect, it} from 'vitest';
 import {planResetPassword} from '../../src/actions/web/reset-web-password.ts';
-import {firstPasswordText} from '../../src/cli/run/first-password.ts';
-import type {Plan} from '../../src/core/plan.ts';
-import type {RunEvent, StepResult} from '../../src/core/run-event.ts';
-import {foldRunEvent, noProgress, type RunProgress} from '../../src/core/run-progress.ts';
-import {Secret} from '../../src/core/secret.ts';
-import {generateOneTimeSecrets} from '../../src/runner/one-time-secrets.ts';
+import type {Plan} from '../../src/base/core/plan.ts';
+import type {RunEvent, StepResult} from '../../src/base/core/run-event.ts';
+import {foldRunEvent, noProgress, type RunProgress} from '../../src/base/core/run-progress.ts';
+import {Secret} from '../../src/base/core/secret.ts';
+import {generateOneTimeSecrets} from '../../src/engine/runner/one-time-secrets.ts';
+import {firstPasswordText} from '../../src/terminal/cli/run/first-password.ts';
 import {bareSnapshot, configOf, planOf, seen, unit, withReadings} from '../actions/support/cluster.ts';
 
 const config = configOf();

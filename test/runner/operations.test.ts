@@ -1,10 +1,10 @@
 // Each kind of operation inspects the host, shows what differs and changes nothing else.
 
 import {describe, expect, it} from 'vitest';
-import {HpchaError} from '../../src/core/error.ts';
-import type {Operation} from '../../src/core/operation.ts';
-import {applyOperation, inspectOperation} from '../../src/runner/operations/registry.ts';
-import {makePermit} from '../../src/runner/permit.ts';
+import {HpchaError} from '../../src/base/core/error.ts';
+import type {Operation} from '../../src/base/core/operation.ts';
+import {applyOperation, inspectOperation} from '../../src/engine/runner/operations/registry.ts';
+import {makePermit} from '../../src/engine/runner/permit.ts';
 import {FakeCluster, never} from './fake-cluster.ts';
 import type {FakeHost} from './fake-host.ts';
 

@@ -6,8 +6,8 @@ import {mkdtempSync, rmSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterAll, beforeAll, expect, test} from 'vitest';
-import type {Secret} from '../../src/core/secret.ts';
-import {secretGeneratorFor} from '../../src/runner/portal-authority.ts';
+import type {Secret} from '../../src/base/core/secret.ts';
+import {secretGeneratorFor} from '../../src/engine/runner/portal-authority.ts';
 
 const generate = secretGeneratorFor({
   hostNames: ['hpc.example.org', 'cloud', 'site.example', 'head.site.example', '*.Apps.example.net'],

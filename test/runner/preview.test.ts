@@ -1,7 +1,7 @@
 // A dry run shows what would change and never uses a writer.
 
 import {describe, expect, it} from 'vitest';
-import {previewPlan} from '../../src/runner/preview.ts';
+import {previewPlan} from '../../src/engine/runner/preview.ts';
 import {FakeCluster, file, never, plan, stage, step} from './fake-cluster.ts';
 
 function preview(cluster: FakeCluster, ...steps: readonly ReturnType<typeof step>[]) {

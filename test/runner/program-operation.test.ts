@@ -7,12 +7,12 @@ import {mkdtempSync, readFileSync, rmSync, statSync, writeFileSync} from 'node:f
 import {join} from 'node:path';
 import {gunzipSync} from 'node:zlib';
 import {afterEach, describe, expect, it} from 'vitest';
-import type {Argv} from '../../src/core/argv.ts';
-import type {ApplyContext} from '../../src/runner/operations/contract.ts';
-import {programKind} from '../../src/runner/operations/program.ts';
-import {makePermit} from '../../src/runner/permit.ts';
-import {nextChunkBytes, type ProgramSource} from '../../src/runner/send-file.ts';
-import type {HostInspector, HostWriter, Output} from '../../src/transport/host.ts';
+import type {Argv} from '../../src/base/core/argv.ts';
+import type {ApplyContext} from '../../src/engine/runner/operations/contract.ts';
+import {programKind} from '../../src/engine/runner/operations/program.ts';
+import {makePermit} from '../../src/engine/runner/permit.ts';
+import {nextChunkBytes, type ProgramSource} from '../../src/engine/runner/send-file.ts';
+import type {HostInspector, HostWriter, Output} from '../../src/engine/transport/host.ts';
 
 const folders: string[] = [];
 afterEach(() => {

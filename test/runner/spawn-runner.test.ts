@@ -5,7 +5,7 @@ import {mkdtemp, rm, writeFile} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, beforeEach, expect, it} from 'vitest';
-import {spawnRunner} from '../../src/runner/spawn-runner.ts';
+import {spawnRunner} from '../../src/engine/runner/spawn-runner.ts';
 
 let state: string;
 const [program, main] = process.argv;

@@ -1,9 +1,9 @@
 // systemctl only says that a unit has failed, so the error of a step includes the cause from the unit's journal.
 
 import {expect, it} from 'vitest';
-import {HpchaError} from '../../src/core/error.ts';
-import {applyOperation} from '../../src/runner/operations/registry.ts';
-import {makePermit} from '../../src/runner/permit.ts';
+import {HpchaError} from '../../src/base/core/error.ts';
+import {applyOperation} from '../../src/engine/runner/operations/registry.ts';
+import {makePermit} from '../../src/engine/runner/permit.ts';
 import {FakeCluster, never} from './fake-cluster.ts';
 
 const start = {kind: 'unit', unit: 'x', state: 'started'} as const;

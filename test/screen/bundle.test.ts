@@ -35,7 +35,7 @@ describe('the bundle', () => {
   });
 
   it('loads neither for status, nor for the console before it opens', () => {
-    for (const entry of ['src/cli/status.ts', 'src/cli/console.ts', 'src/cli/setup.ts']) {
+    for (const entry of ['src/terminal/cli/status.ts', 'src/terminal/cli/console.ts', 'src/terminal/cli/setup.ts']) {
       const file = Object.keys(outputs).find((name) => outputs[name]?.entryPoint === entry);
       expect(file, entry).toBeDefined();
       expect(

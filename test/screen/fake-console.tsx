@@ -4,13 +4,13 @@
 // else, are appended to the file HPCHA_FAKE_CALLS. Kept alive by the console itself; its exit code is the console's.
 
 import {appendFileSync} from 'node:fs';
-import {readLine} from '../../src/cli/console/command-line.ts';
-import {completeLine} from '../../src/cli/console/complete-line.ts';
-import {runConsole} from '../../src/cli/console/run-console.ts';
-import {chooseScreen} from '../../src/cli/console/terminal.ts';
-import type {RunEvent} from '../../src/core/run-event.ts';
-import type {Judgement} from '../../src/core/verdict.ts';
-import type {ConsoleDeps} from '../../src/state/console-deps.ts';
+import type {RunEvent} from '../../src/base/core/run-event.ts';
+import type {Judgement} from '../../src/base/core/verdict.ts';
+import {readLine} from '../../src/terminal/cli/console/command-line.ts';
+import {completeLine} from '../../src/terminal/cli/console/complete-line.ts';
+import {runConsole} from '../../src/terminal/cli/console/run-console.ts';
+import {chooseScreen} from '../../src/terminal/cli/console/terminal.ts';
+import type {ConsoleDeps} from '../../src/terminal/state/console-deps.ts';
 import {buildActionPlan, buildPlan, buildSummary} from '../state/builders/state.ts';
 import {scenes} from './scenes.ts';
 

@@ -1,7 +1,7 @@
 // The scenes that the scripted console can show, by name.
 
-import type {Judgement} from '../../src/core/verdict.ts';
-import {verbatim} from '../../src/text/cells.ts';
+import type {Judgement} from '../../src/base/core/verdict.ts';
+import {verbatim} from '../../src/base/text/cells.ts';
 import {buildFinding, buildJudgement} from '../state/builders/judgement.ts';
 
 type Scene = (now: number) => Judgement;

@@ -2,14 +2,14 @@
 
 import {allPhases, planSetup} from '../../src/actions/setup.ts';
 import {planStop} from '../../src/actions/stop.ts';
-import {planText} from '../../src/cli/run/plan-text.ts';
-import {statusOutput} from '../../src/cli/status.ts';
-import type {ReadCommand} from '../../src/core/read-command.ts';
-import {collect} from '../../src/monitor/collect.ts';
-import {judge} from '../../src/monitor/judge.ts';
-import {statusJson} from '../../src/monitor/status-json.ts';
+import type {ReadCommand} from '../../src/base/core/read-command.ts';
+import {collect} from '../../src/engine/monitor/collect.ts';
+import {judge} from '../../src/engine/monitor/judge.ts';
+import {statusJson} from '../../src/engine/monitor/status-json.ts';
 import {sudoersFor} from '../../src/probes/catalogue.ts';
 import {statusProbes} from '../../src/probes/services.ts';
+import {planText} from '../../src/terminal/cli/run/plan-text.ts';
+import {statusOutput} from '../../src/terminal/cli/status.ts';
 import {makeStyle} from '../../src/views/kit/style.ts';
 import {screenText} from '../../src/views/screen-text.ts';
 import {bareSnapshot, configOf, planOf} from '../actions/support/cluster.ts';

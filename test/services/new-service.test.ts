@@ -11,8 +11,8 @@ const root = resolve(import.meta.dirname, '../..');
 
 /** Each entry is a file, the text before which the line is inserted, and the line. */
 const lines = [
-  ['core/service.ts', '  host: {', "licences: {units: ['lmgrd'], countsForTolerance: false},"],
-  ['core/snapshot.ts', '  readonly web:', 'readonly licences: {readonly free: number};'],
+  ['base/core/service.ts', '  host: {', "licences: {units: ['lmgrd'], countsForTolerance: false},"],
+  ['base/core/snapshot.ts', '  readonly web:', 'readonly licences: {readonly free: number};'],
   ['probes/services.ts', '  web: {', "licences: (await import('../licences.ts')).watched,"],
   ['actions/services.ts', '  web: {', "licences: (await import('../licences.ts')).operated,"],
 ] as const;

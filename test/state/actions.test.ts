@@ -1,14 +1,14 @@
 // Acting from the console: the menu, the questions for an action's input, remedies, overrides, evidence collected on the way.
 
 import {describe, expect, it} from 'vitest';
-import type {ActionForm} from '../../src/core/action-form.ts';
-import type {Finding} from '../../src/core/finding.ts';
-import {actionMenu} from '../../src/state/action-menu.ts';
-import type {ConsoleEvent} from '../../src/state/console-event.ts';
-import {type ConsoleState, topLayer} from '../../src/state/console-state.ts';
-import {keyFindings} from '../../src/state/lists.ts';
-import {reduce} from '../../src/state/reduce.ts';
-import {forms} from '../../src/text/action-forms.ts';
+import type {ActionForm} from '../../src/base/core/action-form.ts';
+import type {Finding} from '../../src/base/core/finding.ts';
+import {forms} from '../../src/base/text/action-forms.ts';
+import {actionMenu} from '../../src/terminal/state/action-menu.ts';
+import type {ConsoleEvent} from '../../src/terminal/state/console-event.ts';
+import {type ConsoleState, topLayer} from '../../src/terminal/state/console-state.ts';
+import {keyFindings} from '../../src/terminal/state/lists.ts';
+import {reduce} from '../../src/terminal/state/reduce.ts';
 import {buildFinding, buildJudgement, startOfTest} from './builders/judgement.ts';
 import {after, buildPlan, buildState} from './builders/state.ts';
 

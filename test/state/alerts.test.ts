@@ -1,8 +1,8 @@
 // Alerts: what got worse rings (not too often) and stays until somebody acknowledges it with a comment.
 
 import {describe, expect, it} from 'vitest';
-import type {Level} from '../../src/core/level.ts';
-import type {Judgement} from '../../src/core/verdict.ts';
+import type {Level} from '../../src/base/core/level.ts';
+import type {Judgement} from '../../src/base/core/verdict.ts';
 import {
   type AlertRecord,
   alertLimit,
@@ -10,11 +10,11 @@ import {
   foldAlerts,
   isUnacknowledged,
   withAlert,
-} from '../../src/state/alerts.ts';
-import type {ConsoleEvent} from '../../src/state/console-event.ts';
-import {topLayer} from '../../src/state/console-state.ts';
-import {reduce} from '../../src/state/reduce.ts';
-import type {Effect} from '../../src/state/reduction.ts';
+} from '../../src/terminal/state/alerts.ts';
+import type {ConsoleEvent} from '../../src/terminal/state/console-event.ts';
+import {topLayer} from '../../src/terminal/state/console-state.ts';
+import {reduce} from '../../src/terminal/state/reduce.ts';
+import type {Effect} from '../../src/terminal/state/reduction.ts';
 import {buildFinding, buildJudgement, startOfTest} from './builders/judgement.ts';
 import {after, buildState} from './builders/state.ts';
 

@@ -1,12 +1,12 @@
 // The log's page: merged by time in fixed memory, held while somebody reads, filtered by words, let go of with the page.
 
 import {describe, expect, it} from 'vitest';
-import type {CommandId} from '../../src/core/command.ts';
-import type {LogLine} from '../../src/core/facts/log-line.ts';
-import {type ConsoleState, topLayer} from '../../src/state/console-state.ts';
-import {allLines, matcherOf, matchingLines} from '../../src/state/log-filter.ts';
-import {addLines, logLimit, noLogs} from '../../src/state/logs.ts';
-import {reduce} from '../../src/state/reduce.ts';
+import type {CommandId} from '../../src/base/core/command.ts';
+import type {LogLine} from '../../src/base/core/facts/log-line.ts';
+import {type ConsoleState, topLayer} from '../../src/terminal/state/console-state.ts';
+import {allLines, matcherOf, matchingLines} from '../../src/terminal/state/log-filter.ts';
+import {addLines, logLimit, noLogs} from '../../src/terminal/state/logs.ts';
+import {reduce} from '../../src/terminal/state/reduce.ts';
 import {buildState} from './builders/state.ts';
 
 const line = (at: number, more: Partial<LogLine> = {}): LogLine => ({

@@ -1,9 +1,9 @@
 // The poller: never two questions at once, sooner after a bad answer, and nothing ends it but being stopped.
 
 import {afterEach, beforeEach, describe, expect, it, vi} from 'vitest';
-import {emptySnapshot, type Snapshot} from '../../src/core/snapshot.ts';
-import {type PollTask, startPoller} from '../../src/monitor/poller.ts';
-import {keepHistory} from '../../src/monitor/snapshot-history.ts';
+import {emptySnapshot, type Snapshot} from '../../src/base/core/snapshot.ts';
+import {type PollTask, startPoller} from '../../src/engine/monitor/poller.ts';
+import {keepHistory} from '../../src/engine/monitor/snapshot-history.ts';
 import {buildJudgement} from './builders/judgement.ts';
 
 beforeEach(() => vi.useFakeTimers());

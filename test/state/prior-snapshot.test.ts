@@ -1,11 +1,11 @@
 // The history for the judges: a first bad sample is not confirmed by finding it again.
 
 import {describe, expect, it} from 'vitest';
-import type {ReachFacts} from '../../src/core/facts/host.ts';
-import type {KeepalivedFacts} from '../../src/core/facts/keepalived.ts';
-import type {Reading} from '../../src/core/reading.ts';
-import {emptySnapshot, readingOf, type Snapshot} from '../../src/core/snapshot.ts';
-import {keepHistory, priorHistory} from '../../src/monitor/snapshot-history.ts';
+import type {ReachFacts} from '../../src/base/core/facts/host.ts';
+import type {KeepalivedFacts} from '../../src/base/core/facts/keepalived.ts';
+import type {Reading} from '../../src/base/core/reading.ts';
+import {emptySnapshot, readingOf, type Snapshot} from '../../src/base/core/snapshot.ts';
+import {keepHistory, priorHistory} from '../../src/engine/monitor/snapshot-history.ts';
 
 type Times = Readonly<Record<string, number>>;
 

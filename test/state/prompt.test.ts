@@ -1,12 +1,12 @@
 // Typing at the bottom of the screen: commands with their history, filters that show what is left while they are typed.
 
 import {describe, expect, it} from 'vitest';
-import type {ConsoleEvent} from '../../src/state/console-event.ts';
-import {topLayer} from '../../src/state/console-state.ts';
-import {matchesFilter} from '../../src/state/list-order.ts';
-import {listedFindings} from '../../src/state/lists.ts';
-import {addToHistory, historyLimit} from '../../src/state/prompt.ts';
-import {reduce} from '../../src/state/reduce.ts';
+import type {ConsoleEvent} from '../../src/terminal/state/console-event.ts';
+import {topLayer} from '../../src/terminal/state/console-state.ts';
+import {matchesFilter} from '../../src/terminal/state/list-order.ts';
+import {listedFindings} from '../../src/terminal/state/lists.ts';
+import {addToHistory, historyLimit} from '../../src/terminal/state/prompt.ts';
+import {reduce} from '../../src/terminal/state/reduce.ts';
 import {buildFinding, buildJudgement, startOfTest} from './builders/judgement.ts';
 import {after, buildState} from './builders/state.ts';
 

@@ -1,8 +1,8 @@
 // Deltas: a recording must give back exactly what was seen, whatever changed in it.
 
 import {describe, expect, it} from 'vitest';
-import {deltaOf, withDelta} from '../../src/state/delta.ts';
-import {decodeValue, encodeValue} from '../../src/state/json-codec.ts';
+import {decodeValue, encodeValue} from '../../src/base/text/json-codec.ts';
+import {deltaOf, withDelta} from '../../src/terminal/state/delta.ts';
 
 /** The value as it comes back from a file. */
 const stored = (value: unknown): unknown => decodeValue(encodeValue(value));

@@ -1,12 +1,12 @@
 // The reducer: what each event makes of the state, and what it wants done.
 
 import {describe, expect, it} from 'vitest';
-import type {CommandId} from '../../src/core/command.ts';
-import type {ConsoleEvent, Extent} from '../../src/state/console-event.ts';
-import {type ConsoleState, feedLimit, operateModeTimeoutMs, topLayer} from '../../src/state/console-state.ts';
-import {reduce} from '../../src/state/reduce.ts';
-import type {Effect} from '../../src/state/reduction.ts';
-import {verbatim} from '../../src/text/cells.ts';
+import type {CommandId} from '../../src/base/core/command.ts';
+import {verbatim} from '../../src/base/text/cells.ts';
+import type {ConsoleEvent, Extent} from '../../src/terminal/state/console-event.ts';
+import {type ConsoleState, feedLimit, operateModeTimeoutMs, topLayer} from '../../src/terminal/state/console-state.ts';
+import {reduce} from '../../src/terminal/state/reduce.ts';
+import type {Effect} from '../../src/terminal/state/reduction.ts';
 import {buildFinding, buildJudgement, startOfTest} from './builders/judgement.ts';
 import {after, buildActionPlan, buildPlan, buildState} from './builders/state.ts';
 

@@ -1,7 +1,7 @@
 // What a replay passes from the recording's state to the viewer's.
 
 import {expect, it} from 'vitest';
-import {worldOf} from '../../src/state/replay.ts';
+import {worldOf} from '../../src/terminal/state/replay.ts';
 import {recordedCluster} from '../support/recorded-cluster.ts';
 import {after, buildState} from './builders/state.ts';
 

@@ -1,8 +1,8 @@
 // A run folded from its journal: the same whether it was watched from the beginning or attached to late.
 
 import {describe, expect, it} from 'vitest';
-import type {RunEvent} from '../../src/core/run-event.ts';
-import {countSteps, emptyRunView, foldRun, isInProgress} from '../../src/state/run-view.ts';
+import type {RunEvent} from '../../src/base/core/run-event.ts';
+import {countSteps, emptyRunView, foldRun, isInProgress} from '../../src/terminal/state/run-view.ts';
 import {buildPlan} from './builders/state.ts';
 
 const plan = buildPlan('safe', 4);

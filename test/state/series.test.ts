@@ -1,10 +1,10 @@
 // The ring buffers behind the sparklines: fixed size, gaps for what nobody saw, rates of what only grows, trends with an end.
 
 import {describe, expect, it} from 'vitest';
-import type {Judgement} from '../../src/core/verdict.ts';
-import type {AllSeries} from '../../src/state/series.ts';
-import {newestOf, noSeries, points, recordSeries, seriesOf, stepMs} from '../../src/state/series.ts';
-import {trendOf} from '../../src/state/trend.ts';
+import type {Judgement} from '../../src/base/core/verdict.ts';
+import type {AllSeries} from '../../src/terminal/state/series.ts';
+import {newestOf, noSeries, points, recordSeries, seriesOf, stepMs} from '../../src/terminal/state/series.ts';
+import {trendOf} from '../../src/terminal/state/trend.ts';
 import {buildJudgement, startOfTest} from './builders/judgement.ts';
 
 const start = Math.floor(startOfTest / stepMs) * stepMs;

@@ -1,8 +1,8 @@
 // The store: keys are shown at once, data at most four times a second, and what nobody would see not at all.
 
 import {afterEach, beforeEach, describe, expect, it, vi} from 'vitest';
-import type {ConsoleEvent} from '../../src/state/console-event.ts';
-import {createStore, minUpdateIntervalMs} from '../../src/state/store.ts';
+import type {ConsoleEvent} from '../../src/terminal/state/console-event.ts';
+import {createStore, minUpdateIntervalMs} from '../../src/terminal/state/store.ts';
 import {buildFinding, buildJudgement, startOfTest} from './builders/judgement.ts';
 import {buildState} from './builders/state.ts';
 

@@ -1,10 +1,10 @@
 // Commands that the console runs in the terminal: what is run, and in which mode.
 
 import {describe, expect, it} from 'vitest';
-import {readLine} from '../../src/cli/console/command-line.ts';
-import {actionMenu} from '../../src/state/action-menu.ts';
-import {commandWords} from '../../src/state/reduce-terminal.ts';
-import {terminalForms} from '../../src/text/terminal-forms.ts';
+import {terminalForms} from '../../src/base/text/terminal-forms.ts';
+import {readLine} from '../../src/terminal/cli/console/command-line.ts';
+import {actionMenu} from '../../src/terminal/state/action-menu.ts';
+import {commandWords} from '../../src/terminal/state/reduce-terminal.ts';
 import {openKeyboard} from './builders/keyboard.ts';
 import {buildSummary} from './builders/state.ts';
 import {nodesRead} from './builders/workload.ts';

@@ -1,8 +1,8 @@
 // Keys on the pages for jobs and nodes: when Slurm is queried, what is selected, and which plan is requested.
 
 import {afterEach, describe, expect, it, vi} from 'vitest';
-import {RecordLines} from '../../src/state/recording.ts';
-import {WorkloadPoller} from '../../src/state/workload-poller.ts';
+import {RecordLines} from '../../src/terminal/state/recording.ts';
+import {WorkloadPoller} from '../../src/terminal/state/workload-poller.ts';
 import {openKeyboard} from './builders/keyboard.ts';
 import {buildJob, jobRead, jobsRead, nodesRead, someJobs} from './builders/workload.ts';
 

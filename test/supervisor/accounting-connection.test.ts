@@ -6,7 +6,7 @@ import {
   AccountingWatch,
   hasQueuedRecords,
   parseConnections,
-} from '../../src/supervisor/active/accounting-connection.ts';
+} from '../../src/controller/supervisor/active/accounting-connection.ts';
 
 function socketText(program, port, peer, counters) {
   const shown = Object.entries(counters).filter(([, value]) => value > 0);

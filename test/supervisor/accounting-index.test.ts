@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import {expect, it} from 'vitest';
-import {withoutWaitingMarks} from '../../src/supervisor/state/accounting-index.ts';
+import {withoutWaitingMarks} from '../../src/controller/supervisor/state/accounting-index.ts';
 
 const noValue = 0xfffffffffffffffen;
 

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import {expect, test} from 'vitest';
-import {createStandbyComparison, nodesInService} from '../../src/supervisor/active/better-standby.ts';
+import {createStandbyComparison, nodesInService} from '../../src/controller/supervisor/active/better-standby.ts';
 
 const named = (count: number) => Array.from({length: count}, (_, index) => `n${index}`);
 const missing = (missed: readonly string[]) => async (addresses) => addresses.filter((each) => missed.includes(each));

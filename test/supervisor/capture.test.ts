@@ -4,9 +4,9 @@ import {appendFileSync, linkSync, mkdirSync, rmSync, writeFileSync} from 'node:f
 import {join} from 'node:path';
 import fc from 'fast-check';
 import {expect, onTestFinished, test, vi} from 'vitest';
-import {StateCapture} from '../../src/supervisor/state/capture.ts';
-import {unpackGeneration} from '../../src/supervisor/state/unpack.ts';
-import {linux} from '../../src/supervisor/system/linux.ts';
+import {StateCapture} from '../../src/controller/supervisor/state/capture.ts';
+import {unpackGeneration} from '../../src/controller/supervisor/state/unpack.ts';
+import {linux} from '../../src/controller/supervisor/system/linux.ts';
 import {filesIn, jobDirectory, jobState, saveJobState, submit, temporaryDirectory} from './support.ts';
 
 function capturing(system = linux) {

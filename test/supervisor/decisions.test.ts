@@ -1,7 +1,7 @@
 // When slurmctld serves, pauses or gives way.
 
 import {expect, test} from 'vitest';
-import {decideServing} from '../../src/supervisor/active/serve-decision.ts';
+import {decideServing} from '../../src/controller/supervisor/active/serve-decision.ts';
 
 const healthy = {
   ...{hasLeaseExpired: false, leaseRemainingMs: 3000, renewalError: null, saveDelayMs: 0, saveError: null},

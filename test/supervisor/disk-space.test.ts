@@ -1,8 +1,8 @@
 // When the file systems of Slurm's state and of etcd grow.
 
 import {expect, test} from 'vitest';
-import {leasePaths} from '../../src/core/slurm-lease.ts';
-import {wantedFreeBytes, wantedSize} from '../../src/supervisor/store/disk-space.ts';
+import {leasePaths} from '../../src/base/core/slurm-lease.ts';
+import {wantedFreeBytes, wantedSize} from '../../src/controller/supervisor/store/disk-space.ts';
 
 const mib = 1024 ** 2;
 const space = (total: number, free: number) => ({totalBytes: total * mib, freeBytes: free * mib});

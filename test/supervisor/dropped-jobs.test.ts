@@ -3,8 +3,8 @@
 import {readFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {expect, test} from 'vitest';
-import {readControlRecords, readLostJobs} from '../../src/supervisor/lease/records.ts';
-import {emptyState, readStateDirectory, replaceHead} from '../../src/supervisor/replace-head.ts';
+import {readControlRecords, readLostJobs} from '../../src/controller/supervisor/lease/records.ts';
+import {emptyState, readStateDirectory, replaceHead} from '../../src/controller/supervisor/replace-head.ts';
 import {beginTerm, saveJobState, submit, temporaryDirectory, threeHosts} from './support.ts';
 
 /** The highest ID with Slurm's default MaxJobId. */

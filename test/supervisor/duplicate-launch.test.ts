@@ -2,9 +2,9 @@
 
 import fc from 'fast-check';
 import {expect, it, vi} from 'vitest';
-import {undrainAfterDuplicateLaunch} from '../../src/supervisor/active/duplicate-launch.ts';
-import {watchDuplicateLaunches} from '../../src/supervisor/active/slurmd-errors.ts';
-import {linux} from '../../src/supervisor/system/linux.ts';
+import {undrainAfterDuplicateLaunch} from '../../src/controller/supervisor/active/duplicate-launch.ts';
+import {watchDuplicateLaunches} from '../../src/controller/supervisor/active/slurmd-errors.ts';
+import {linux} from '../../src/controller/supervisor/system/linux.ts';
 
 const undrainedAfter = (...lines) => undrainedWithLog([], ...lines);
 

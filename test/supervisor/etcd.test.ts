@@ -1,8 +1,8 @@
 // How requests reach etcd's JSON gateway when members are down or old.
 
 import {expect, test} from 'vitest';
-import {connectEtcd} from '../../src/supervisor/lease/etcd.ts';
-import {linux} from '../../src/supervisor/system/linux.ts';
+import {connectEtcd} from '../../src/controller/supervisor/lease/etcd.ts';
+import {linux} from '../../src/controller/supervisor/system/linux.ts';
 
 const json = (body: object, status = 200) => ({status, body: Buffer.from(JSON.stringify(body))});
 

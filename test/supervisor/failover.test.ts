@@ -3,12 +3,12 @@
 import {mkdirSync, readdirSync, readFileSync, utimesSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {expect, test} from 'vitest';
-import {HeldLease} from '../../src/supervisor/lease/held-lease.ts';
-import {nameSuccessor, readControlRecords, readLostJobs} from '../../src/supervisor/lease/records.ts';
-import {emptyState, readStateDirectory, replaceHead} from '../../src/supervisor/replace-head.ts';
-import {DamagedStateError} from '../../src/supervisor/state/damage.ts';
-import {replicateHead, settleTails} from '../../src/supervisor/store/follow-head.ts';
-import {linux} from '../../src/supervisor/system/linux.ts';
+import {HeldLease} from '../../src/controller/supervisor/lease/held-lease.ts';
+import {nameSuccessor, readControlRecords, readLostJobs} from '../../src/controller/supervisor/lease/records.ts';
+import {emptyState, readStateDirectory, replaceHead} from '../../src/controller/supervisor/replace-head.ts';
+import {DamagedStateError} from '../../src/controller/supervisor/state/damage.ts';
+import {replicateHead, settleTails} from '../../src/controller/supervisor/store/follow-head.ts';
+import {linux} from '../../src/controller/supervisor/system/linux.ts';
 import {beginTerm, filesIn, saveJobState, submit, temporaryDirectory, threeHosts} from './support.ts';
 
 /** Host a is active and has saved the jobs 1 and 2. */

@@ -1,10 +1,10 @@
 // How a supervisor notices a failed disk, and loses the lease even if it hangs. The scenario hung-disk uses a real one.
 
 import {afterEach, beforeEach, expect, test, vi} from 'vitest';
-import {watchDisk} from '../../src/supervisor/disk-watch.ts';
-import {HeldLease} from '../../src/supervisor/lease/held-lease.ts';
-import {readLeaseRecords} from '../../src/supervisor/lease/records.ts';
-import {linux} from '../../src/supervisor/system/linux.ts';
+import {watchDisk} from '../../src/controller/supervisor/disk-watch.ts';
+import {HeldLease} from '../../src/controller/supervisor/lease/held-lease.ts';
+import {readLeaseRecords} from '../../src/controller/supervisor/lease/records.ts';
+import {linux} from '../../src/controller/supervisor/system/linux.ts';
 import {threeHosts} from './support.ts';
 
 beforeEach(() => void vi.useFakeTimers({toFake: ['setTimeout', 'clearTimeout', 'performance']}));

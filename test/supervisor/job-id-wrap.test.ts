@@ -3,9 +3,9 @@
 import {readdirSync, readFileSync, utimesSync} from 'node:fs';
 import {join} from 'node:path';
 import {expect, test} from 'vitest';
-import {readControlRecords, readLostJobs} from '../../src/supervisor/lease/records.ts';
-import {emptyState, replaceHead} from '../../src/supervisor/replace-head.ts';
-import {settleTails} from '../../src/supervisor/store/follow-head.ts';
+import {readControlRecords, readLostJobs} from '../../src/controller/supervisor/lease/records.ts';
+import {emptyState, replaceHead} from '../../src/controller/supervisor/replace-head.ts';
+import {settleTails} from '../../src/controller/supervisor/store/follow-head.ts';
 import {beginTerm, jobDirectory, saveJobState, submit, threeHosts} from './support.ts';
 
 /** The highest ID with Slurm's default MaxJobId. */

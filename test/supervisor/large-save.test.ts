@@ -1,9 +1,9 @@
 // A save that is slow pauses slurmctld, and only one that is stuck ends the term.
 
 import {afterEach, beforeEach, expect, test, vi} from 'vitest';
-import {decideServing} from '../../src/supervisor/active/serve-decision.ts';
-import {readControlRecords} from '../../src/supervisor/lease/records.ts';
-import {emptyState, replaceHead} from '../../src/supervisor/replace-head.ts';
+import {decideServing} from '../../src/controller/supervisor/active/serve-decision.ts';
+import {readControlRecords} from '../../src/controller/supervisor/lease/records.ts';
+import {emptyState, replaceHead} from '../../src/controller/supervisor/replace-head.ts';
 import {beginTerm, saveJobState, submit, threeHosts} from './support.ts';
 
 beforeEach(() => void vi.useFakeTimers({toFake: ['performance']}));

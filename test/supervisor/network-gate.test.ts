@@ -4,8 +4,8 @@ import {mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {expect, it, onTestFinished, vi} from 'vitest';
-import {installGate} from '../../src/supervisor/active/network-gate.ts';
-import {linux} from '../../src/supervisor/system/linux.ts';
+import {installGate} from '../../src/controller/supervisor/active/network-gate.ts';
+import {linux} from '../../src/controller/supervisor/system/linux.ts';
 
 /** Each argument is one renewal, and lists the remaining times that the lease reports during it. */
 async function commandsOf(...renewals) {

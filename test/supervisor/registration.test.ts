@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import {expect, test} from 'vitest';
-import {classifyRegistration, RegistrationWatch} from '../../src/supervisor/active/registration.ts';
+import {classifyRegistration, RegistrationWatch} from '../../src/controller/supervisor/active/registration.ts';
 
 const settings = {
   host: 'server1',

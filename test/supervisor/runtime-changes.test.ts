@@ -3,8 +3,12 @@
 import {cpSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {expect, test} from 'vitest';
-import {digestSlurmConf, forgetConfiguration, prepareRecovery} from '../../src/supervisor/active/runtime-changes.ts';
-import {linux} from '../../src/supervisor/system/linux.ts';
+import {
+  digestSlurmConf,
+  forgetConfiguration,
+  prepareRecovery,
+} from '../../src/controller/supervisor/active/runtime-changes.ts';
+import {linux} from '../../src/controller/supervisor/system/linux.ts';
 import {temporaryDirectory} from './support.ts';
 
 /** A slurmctld has started with the configuration `first`, and has then saved these files. */

@@ -1,7 +1,7 @@
 // The supervisor requests a save once for each change of sdiag's cancellation counts.
 
 import {expect, it, vi} from 'vitest';
-import {createCancellationSaver} from '../../src/supervisor/active/save-cancellations.ts';
+import {createCancellationSaver} from '../../src/controller/supervisor/active/save-cancellations.ts';
 
 const line = (name, count) => `\t${name.padEnd(40)}( 5032) count:${count}      ave_time:210    total_time:420\n`;
 

@@ -1,8 +1,8 @@
 // A new job directory ends a term only if slurmctld ignores a request to save.
 
 import {afterEach, beforeEach, expect, test, vi} from 'vitest';
-import {SaveWatch} from '../../src/supervisor/active/save-watch.ts';
-import {emptyState, replaceHead} from '../../src/supervisor/replace-head.ts';
+import {SaveWatch} from '../../src/controller/supervisor/active/save-watch.ts';
+import {emptyState, replaceHead} from '../../src/controller/supervisor/replace-head.ts';
 import {beginTerm, saveJobState, submit, threeHosts} from './support.ts';
 
 beforeEach(() => void vi.useFakeTimers({toFake: ['performance']}));

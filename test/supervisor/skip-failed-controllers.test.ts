@@ -1,7 +1,7 @@
 // Which controllers the Slurm commands on host a skip. test/long/slurm-lease.test.ts uses the real rules.
 
 import {expect, it} from 'vitest';
-import {skippedAddresses} from '../../src/supervisor/store/skip-failed-controllers.ts';
+import {skippedAddresses} from '../../src/controller/supervisor/store/skip-failed-controllers.ts';
 
 const voters = ['a', 'b', 'c', 'witness'].map((host) => ({host, address: host, runsSlurmctld: host !== 'witness'}));
 

@@ -4,17 +4,17 @@ import {linkSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, wri
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {onTestFinished} from 'vitest';
-import {prepareState} from '../../src/supervisor/active/prepare-state.ts';
-import {StateSaver} from '../../src/supervisor/active/state-saver.ts';
-import type {ClusterAccess} from '../../src/supervisor/cluster-access.ts';
-import type {Entry, Etcd} from '../../src/supervisor/lease/etcd.ts';
-import {HeldLease} from '../../src/supervisor/lease/held-lease.ts';
-import {jobIdRangeOf} from '../../src/supervisor/state/job-ids.ts';
-import {LocalStore} from '../../src/supervisor/store/local-store.ts';
-import {Replicas} from '../../src/supervisor/store/replicas.ts';
-import {handleStoreRequest} from '../../src/supervisor/store/server.ts';
-import {linux} from '../../src/supervisor/system/linux.ts';
-import type {HttpClient} from '../../src/supervisor/system/system.ts';
+import {prepareState} from '../../src/controller/supervisor/active/prepare-state.ts';
+import {StateSaver} from '../../src/controller/supervisor/active/state-saver.ts';
+import type {ClusterAccess} from '../../src/controller/supervisor/cluster-access.ts';
+import type {Entry, Etcd} from '../../src/controller/supervisor/lease/etcd.ts';
+import {HeldLease} from '../../src/controller/supervisor/lease/held-lease.ts';
+import {jobIdRangeOf} from '../../src/controller/supervisor/state/job-ids.ts';
+import {LocalStore} from '../../src/controller/supervisor/store/local-store.ts';
+import {Replicas} from '../../src/controller/supervisor/store/replicas.ts';
+import {handleStoreRequest} from '../../src/controller/supervisor/store/server.ts';
+import {linux} from '../../src/controller/supervisor/system/linux.ts';
+import type {HttpClient} from '../../src/controller/supervisor/system/system.ts';
 
 export function temporaryDirectory() {
   const directory = mkdtempSync(join(tmpdir(), 'hpcha-supervisor-'));

@@ -3,12 +3,12 @@
 import {globSync, readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {expect, test} from 'vitest';
-import {startSlurmctld} from '../../src/supervisor/active/slurmctld.ts';
-import {linux} from '../../src/supervisor/system/linux.ts';
+import {startSlurmctld} from '../../src/controller/supervisor/active/slurmctld.ts';
+import {linux} from '../../src/controller/supervisor/system/linux.ts';
 import {temporaryDirectory} from './support.ts';
 
 test('no code outside system/ reads a clock, sets a timer or does I/O by itself', () => {
-  const cwd = join(import.meta.dirname, '../../src/supervisor');
+  const cwd = join(import.meta.dirname, '../../src/controller/supervisor');
   const direct =
     /from '(execa|node:(?!path'|crypto'))|performance\.|Date\.now|Date\(\)|set(Timeout|Interval|Immediate)|Signal\.timeout|random(UUID|Bytes)?\(|subtle|\/linux\.ts/;
   const files = globSync('**/*.ts', {cwd}).filter((path) => !path.startsWith('system/'));

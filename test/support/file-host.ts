@@ -5,8 +5,8 @@ import {mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync} from 'node:f
 import {tmpdir} from 'node:os';
 import {dirname, join} from 'node:path';
 import {onTestFinished} from 'vitest';
-import type {ReadCommand} from '../../src/core/read-command.ts';
-import type {HostReader, Output} from '../../src/transport/host.ts';
+import type {ReadCommand} from '../../src/base/core/read-command.ts';
+import type {HostReader, Output} from '../../src/engine/transport/host.ts';
 
 /** A file whose content is `-> PATH` becomes a symbolic link. */
 export function fileHost(

@@ -1,10 +1,10 @@
 // Runs the real probes and the real judge on a recorded scene.
 
 import {readFileSync} from 'node:fs';
-import type {ClusterConfig} from '../../src/config/schema.ts';
-import type {ServiceId} from '../../src/core/service.ts';
-import type {Snapshot} from '../../src/core/snapshot.ts';
-import {collect} from '../../src/monitor/collect.ts';
+import type {ServiceId} from '../../src/base/core/service.ts';
+import type {Snapshot} from '../../src/base/core/snapshot.ts';
+import type {ClusterConfig} from '../../src/engine/config/schema.ts';
+import {collect} from '../../src/engine/monitor/collect.ts';
 import type {JudgeService, ServiceJudgement} from '../../src/probes/judge-types.ts';
 import {probesForService} from '../../src/probes/services.ts';
 import type {Transcript} from './transcript.ts';

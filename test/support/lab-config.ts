@@ -1,8 +1,8 @@
 // The configuration of the lab that the transcripts were recorded on, without its secrets.
 
-import {resolveConfig} from '../../src/config/resolve.ts';
-import type {ClusterConfig} from '../../src/config/schema.ts';
-import {clusterSchema} from '../../src/config/schema.ts';
+import {resolveConfig} from '../../src/engine/config/resolve.ts';
+import type {ClusterConfig} from '../../src/engine/config/schema.ts';
+import {clusterSchema} from '../../src/engine/config/schema.ts';
 
 type Changes = {
   readonly redis?: {readonly mode: 'sentinel' | 'cluster'};

@@ -1,7 +1,7 @@
 // Makes `toEqual` and `toMatchObject` treat a phrase as its English sentence, as JSON does.
 
 import {expect} from 'vitest';
-import {Phrase} from '../../src/core/message.ts';
+import {Phrase} from '../../src/base/core/message.ts';
 
 const english = (value: unknown): unknown => (value instanceof Phrase ? value.en : value);
 

@@ -1,14 +1,14 @@
 // Assembles a whole cluster from scenes recorded on real controllers, using the real probes and judges.
 
 import {readFileSync} from 'node:fs';
-import type {ClusterConfig} from '../../src/config/schema.ts';
-import type {Instant, Reading} from '../../src/core/reading.ts';
-import {withLastGoodValue} from '../../src/core/reading.ts';
-import type {HostName, ServiceId} from '../../src/core/service.ts';
-import type {Snapshot} from '../../src/core/snapshot.ts';
-import type {Judgement} from '../../src/core/verdict.ts';
-import {collect} from '../../src/monitor/collect.ts';
-import {judge} from '../../src/monitor/judge.ts';
+import type {Instant, Reading} from '../../src/base/core/reading.ts';
+import {withLastGoodValue} from '../../src/base/core/reading.ts';
+import type {HostName, ServiceId} from '../../src/base/core/service.ts';
+import type {Snapshot} from '../../src/base/core/snapshot.ts';
+import type {Judgement} from '../../src/base/core/verdict.ts';
+import type {ClusterConfig} from '../../src/engine/config/schema.ts';
+import {collect} from '../../src/engine/monitor/collect.ts';
+import {judge} from '../../src/engine/monitor/judge.ts';
 import {snapshotOf, transcriptOf} from './judged-scene.ts';
 import {labConfig} from './lab-config.ts';
 import type {Transcript} from './transcript.ts';

@@ -2,8 +2,8 @@
 
 import {readFileSync} from 'node:fs';
 import {gunzipSync} from 'node:zlib';
-import {collect} from '../../src/monitor/collect.ts';
-import {judge} from '../../src/monitor/judge.ts';
+import {collect} from '../../src/engine/monitor/collect.ts';
+import {judge} from '../../src/engine/monitor/judge.ts';
 import {statusProbes} from '../../src/probes/services.ts';
 import {configOf} from '../actions/support/cluster.ts';
 import {replay} from './transcript.ts';

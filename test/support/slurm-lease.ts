@@ -1,6 +1,6 @@
 // Readings of three controllers under the Slurm lease, with server1 active.
 
-import type {Snapshot} from '../../src/core/snapshot.ts';
+import type {Snapshot} from '../../src/base/core/snapshot.ts';
 import {seen, withReadings} from '../actions/support/cluster.ts';
 import {controller, healthy, hosts} from '../actions/support/healthy.ts';
 

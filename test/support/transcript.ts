@@ -1,10 +1,10 @@
 // Records the responses of real hosts and replays them through a transport, so that probes are tested on real output.
 
-import type {ErrorCode} from '../../src/core/error.ts';
-import {HpchaError} from '../../src/core/error.ts';
-import type {ReadCommand} from '../../src/core/read-command.ts';
-import type {HostName} from '../../src/core/service.ts';
-import type {HostReader, Output, ReadResult, RedisReply, SqlRow, Transport} from '../../src/transport/host.ts';
+import type {ErrorCode} from '../../src/base/core/error.ts';
+import {HpchaError} from '../../src/base/core/error.ts';
+import type {ReadCommand} from '../../src/base/core/read-command.ts';
+import type {HostName} from '../../src/base/core/service.ts';
+import type {HostReader, Output, ReadResult, RedisReply, SqlRow, Transport} from '../../src/engine/transport/host.ts';
 
 type Failure = {readonly error: {readonly code: ErrorCode; readonly what: string}};
 type Ping = Awaited<ReturnType<HostReader['ping']>>;

@@ -4,14 +4,14 @@ import {execFileSync, spawn} from 'node:child_process';
 import {chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, utimesSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {afterAll, describe, expect, it} from 'vitest';
-import type {Argv} from '../../src/core/argv.ts';
-import type {ReadCommand} from '../../src/core/read-command.ts';
-import type {ReadResult} from '../../src/transport/host.ts';
-import type {Link} from '../../src/transport/link.ts';
-import {LocalLink} from '../../src/transport/local-link.ts';
-import {Reads} from '../../src/transport/read-commands.ts';
-import {RootAccess} from '../../src/transport/root-rights.ts';
-import {SudoPasswords} from '../../src/transport/sudo-passwords.ts';
+import type {Argv} from '../../src/base/core/argv.ts';
+import type {ReadCommand} from '../../src/base/core/read-command.ts';
+import type {ReadResult} from '../../src/engine/transport/host.ts';
+import type {Link} from '../../src/engine/transport/link.ts';
+import {LocalLink} from '../../src/engine/transport/local-link.ts';
+import {Reads} from '../../src/engine/transport/read-commands.ts';
+import {RootAccess} from '../../src/engine/transport/root-rights.ts';
+import {SudoPasswords} from '../../src/engine/transport/sudo-passwords.ts';
 
 const never = new AbortController().signal;
 // /tmp may be a separate filesystem, on which the agent would start the real command anyway.

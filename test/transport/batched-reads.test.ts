@@ -1,9 +1,9 @@
 // Reads requested at the same time share a batch, and none waits for another.
 
 import {describe, expect, it} from 'vitest';
-import type {ReadCommand} from '../../src/core/read-command.ts';
-import {BatchedReads} from '../../src/transport/batched-reads.ts';
-import type {ReadOutcome} from '../../src/transport/pending-read.ts';
+import type {ReadCommand} from '../../src/base/core/read-command.ts';
+import {BatchedReads} from '../../src/engine/transport/batched-reads.ts';
+import type {ReadOutcome} from '../../src/engine/transport/pending-read.ts';
 
 const look = (name: string, timeoutMs = 1000): ReadCommand => ({name, argv: [name], privileged: false, timeoutMs});
 const raw = (text: string): ReadOutcome => ({

@@ -4,8 +4,8 @@ import {mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi} from 'vitest';
-import {bmcOf} from '../../src/config/power.ts';
-import {openBmc} from '../../src/transport/bmc/open-bmc.ts';
+import {bmcOf} from '../../src/engine/config/power.ts';
+import {openBmc} from '../../src/engine/transport/bmc/open-bmc.ts';
 import {configOf} from '../actions/support/cluster.ts';
 import {redfishMock} from '../support/redfish-mock.ts';
 

@@ -1,7 +1,7 @@
 // Text from a host cannot control a terminal, whatever it contains.
 
 import {describe, expect, it} from 'vitest';
-import {cleanBytes, cleanText} from '../../src/transport/output.ts';
+import {cleanBytes, cleanText} from '../../src/engine/transport/output.ts';
 
 const esc = '\x1b';
 const bel = '\x07';

@@ -1,5 +1,5 @@
 import {expect, it} from 'vitest';
-import {generateEd25519Pair} from '../../src/transport/generate-ed25519-pair.ts';
+import {generateEd25519Pair} from '../../src/engine/transport/generate-ed25519-pair.ts';
 
 it('every one of 2,000 generated public keys has its full length', () => {
   const lengths = Array.from(

@@ -1,8 +1,8 @@
 // A reader refuses every statement and command that could change something.
 
 import {describe, expect, it} from 'vitest';
-import {assertReadOnlyRedis} from '../../src/transport/redis-guard.ts';
-import {assertReadOnlySql} from '../../src/transport/sql-guard.ts';
+import {assertReadOnlyRedis} from '../../src/engine/transport/redis-guard.ts';
+import {assertReadOnlySql} from '../../src/engine/transport/sql-guard.ts';
 
 describe('a reader of SQL', () => {
   it.each([

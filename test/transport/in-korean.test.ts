@@ -1,14 +1,14 @@
 // Connection and login errors, the most common ones in an outage, are available in Korean.
 
 import {expect, it} from 'vitest';
-import {type HpchaError, isHpchaError} from '../../src/core/error.ts';
-import {translate} from '../../src/core/message.ts';
-import {Secret} from '../../src/core/secret.ts';
-import {t} from '../../src/text/phrases.ts';
-import {lostError} from '../../src/transport/errors.ts';
-import {passwordIdentity} from '../../src/transport/identities.ts';
-import {authFailure, type ConnectStage, connectFailure, connectTimeout} from '../../src/transport/ssh-errors.ts';
-import {SudoPasswords} from '../../src/transport/sudo-passwords.ts';
+import {type HpchaError, isHpchaError} from '../../src/base/core/error.ts';
+import {translate} from '../../src/base/core/message.ts';
+import {Secret} from '../../src/base/core/secret.ts';
+import {t} from '../../src/base/text/phrases.ts';
+import {lostError} from '../../src/engine/transport/errors.ts';
+import {passwordIdentity} from '../../src/engine/transport/identities.ts';
+import {authFailure, type ConnectStage, connectFailure, connectTimeout} from '../../src/engine/transport/ssh-errors.ts';
+import {SudoPasswords} from '../../src/engine/transport/sudo-passwords.ts';
 
 const place = {host: 'server1', address: '10.0.0.1', port: 22, user: 'kim'};
 const system = (code: string): Error => Object.assign(new Error(code), {code});

@@ -6,16 +6,16 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import ssh2 from 'ssh2';
 import {describe, expect, it} from 'vitest';
-import {isHpchaError} from '../../src/core/error.ts';
-import {generateEd25519Pair} from '../../src/transport/generate-ed25519-pair.ts';
-import {openHostKeyCheck} from '../../src/transport/host-keys.ts';
+import {isHpchaError} from '../../src/base/core/error.ts';
+import {generateEd25519Pair} from '../../src/engine/transport/generate-ed25519-pair.ts';
+import {openHostKeyCheck} from '../../src/engine/transport/host-keys.ts';
 import {
   fingerprint,
   judgeHostKey,
   knownHostsName,
   parseKnownHosts,
   preferredAlgorithms,
-} from '../../src/transport/known-hosts.ts';
+} from '../../src/engine/transport/known-hosts.ts';
 
 // Written by ssh-keygen -H (OpenSSH 9.2) from: 10.0.0.1,server1 and [10.0.0.2]:2222.
 const blob = 'AAAAC3NzaC1lZDI1NTE5AAAAIE+hprx3opurWay+eFKy+2y+mGF1frrn+uX1QjeiRKCf';

@@ -6,7 +6,7 @@ import type {NetworkInterfaceInfo} from 'node:os';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {describe, expect, it} from 'vitest';
-import {isLocalAddress, LocalLink} from '../../src/transport/local-link.ts';
+import {isLocalAddress, LocalLink} from '../../src/engine/transport/local-link.ts';
 
 const never = new AbortController().signal;
 const link = new LocalLink('server1', '10.0.0.1');

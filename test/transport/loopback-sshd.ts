@@ -8,8 +8,8 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import type {Connection, ServerChannel} from 'ssh2';
 import ssh2 from 'ssh2';
-import type {SshConfig} from '../../src/config/schema.ts';
-import {generateEd25519Pair, type KeyPair} from '../../src/transport/generate-ed25519-pair.ts';
+import type {SshConfig} from '../../src/engine/config/schema.ts';
+import {generateEd25519Pair, type KeyPair} from '../../src/engine/transport/generate-ed25519-pair.ts';
 
 const {generateKeyPairSync, parseKey} = ssh2.utils;
 

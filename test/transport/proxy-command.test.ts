@@ -4,7 +4,7 @@ import {existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {expect, it, onTestFinished} from 'vitest';
-import {SshRoutes} from '../../src/transport/ssh-routes.ts';
+import {SshRoutes} from '../../src/engine/transport/ssh-routes.ts';
 import {clientSide, newEcdsaKeys, nodeOn, startSshd} from './loopback-sshd.ts';
 
 const [hostKeys, userKeys] = [newEcdsaKeys(), newEcdsaKeys()];

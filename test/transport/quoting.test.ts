@@ -2,7 +2,7 @@
 
 import {execFileSync} from 'node:child_process';
 import {describe, expect, it} from 'vitest';
-import {quoteArgv} from '../../src/core/argv.ts';
+import {quoteArgv} from '../../src/base/core/argv.ts';
 
 const awkward = [
   '',

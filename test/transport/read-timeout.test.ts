@@ -1,8 +1,8 @@
 // The message for a read command that did not finish.
 
 import {expect, it} from 'vitest';
+import {readTimeout} from '../../src/engine/transport/command.ts';
 import {defineCommand} from '../../src/probes/read-kit.ts';
-import {readTimeout} from '../../src/transport/command.ts';
 
 const messageFor = (...argv) => String(readTimeout(defineCommand('slow', argv), 'server1').what);
 

@@ -3,8 +3,8 @@
 import {once} from 'node:events';
 import {createServer} from 'node:net';
 import {expect, it, onTestFinished} from 'vitest';
-import {LocalLink} from '../../src/transport/local-link.ts';
-import {RedisClient} from '../../src/transport/redis.ts';
+import {LocalLink} from '../../src/engine/transport/local-link.ts';
+import {RedisClient} from '../../src/engine/transport/redis.ts';
 
 /** A server that hangs up on the first `closes` commands and answers OK to the others. */
 async function closingServer(closes: number) {

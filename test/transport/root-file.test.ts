@@ -4,12 +4,12 @@ import {mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, sym
 import {tmpdir, userInfo} from 'node:os';
 import {join} from 'node:path';
 import {describe, expect, it} from 'vitest';
-import type {Argv} from '../../src/core/argv.ts';
-import type {ExecRequest, Link} from '../../src/transport/link.ts';
-import {LocalLink} from '../../src/transport/local-link.ts';
-import {readRootFiles, writeRootFiles} from '../../src/transport/root-files.ts';
-import {RootAccess} from '../../src/transport/root-rights.ts';
-import {SudoPasswords} from '../../src/transport/sudo-passwords.ts';
+import type {Argv} from '../../src/base/core/argv.ts';
+import type {ExecRequest, Link} from '../../src/engine/transport/link.ts';
+import {LocalLink} from '../../src/engine/transport/local-link.ts';
+import {readRootFiles, writeRootFiles} from '../../src/engine/transport/root-files.ts';
+import {RootAccess} from '../../src/engine/transport/root-rights.ts';
+import {SudoPasswords} from '../../src/engine/transport/sudo-passwords.ts';
 
 const dir = mkdtempSync(join(tmpdir(), 'hpcha-file-'));
 const never = new AbortController().signal;

@@ -5,13 +5,13 @@ import {chmodSync, mkdtempSync, readFileSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {expect, it} from 'vitest';
-import type {Argv} from '../../src/core/argv.ts';
-import {Secret} from '../../src/core/secret.ts';
-import type {Link} from '../../src/transport/link.ts';
-import {LocalLink} from '../../src/transport/local-link.ts';
-import {Reads} from '../../src/transport/read-commands.ts';
-import {RootAccess} from '../../src/transport/root-rights.ts';
-import {SudoPasswords} from '../../src/transport/sudo-passwords.ts';
+import type {Argv} from '../../src/base/core/argv.ts';
+import {Secret} from '../../src/base/core/secret.ts';
+import type {Link} from '../../src/engine/transport/link.ts';
+import {LocalLink} from '../../src/engine/transport/local-link.ts';
+import {Reads} from '../../src/engine/transport/read-commands.ts';
+import {RootAccess} from '../../src/engine/transport/root-rights.ts';
+import {SudoPasswords} from '../../src/engine/transport/sudo-passwords.ts';
 
 const never = new AbortController().signal;
 

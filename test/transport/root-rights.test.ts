@@ -1,10 +1,10 @@
 // Becoming root: sudo is tried without a password, prompts once if it needs one, and gets it only on stdin.
 
 import {describe, expect, it} from 'vitest';
-import {Secret} from '../../src/core/secret.ts';
-import type {ExecRequest, Link, RawOutput} from '../../src/transport/link.ts';
-import {RootAccess, sudoRefusal} from '../../src/transport/root-rights.ts';
-import {SudoPasswords} from '../../src/transport/sudo-passwords.ts';
+import {Secret} from '../../src/base/core/secret.ts';
+import type {ExecRequest, Link, RawOutput} from '../../src/engine/transport/link.ts';
+import {RootAccess, sudoRefusal} from '../../src/engine/transport/root-rights.ts';
+import {SudoPasswords} from '../../src/engine/transport/sudo-passwords.ts';
 
 const never = new AbortController().signal;
 const password = 'p4ss w0rd';

@@ -4,9 +4,9 @@ import {mkdirSync, mkdtempSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {describe, expect, it} from 'vitest';
-import type {SshConfig} from '../../src/config/schema.ts';
-import {emptySshConfig, readSshConfig, type SshConfigFile} from '../../src/transport/ssh-config-file.ts';
-import {parseJumps, settingsFor, settingsForJump} from '../../src/transport/ssh-settings.ts';
+import type {SshConfig} from '../../src/engine/config/schema.ts';
+import {emptySshConfig, readSshConfig, type SshConfigFile} from '../../src/engine/transport/ssh-config-file.ts';
+import {parseJumps, settingsFor, settingsForJump} from '../../src/engine/transport/ssh-settings.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'hpcha-ssh-'));
 mkdirSync(join(home, '.ssh', 'conf.d'), {recursive: true});

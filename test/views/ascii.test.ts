@@ -1,8 +1,8 @@
 // Every sign that the catalogues use has an ASCII form: in an ASCII locale no text turns into question marks.
 
 import {expect, it} from 'vitest';
-import {wordTexts} from '../../src/text/cells.ts';
-import {uiTexts} from '../../src/text/console.ts';
+import {wordTexts} from '../../src/base/text/cells.ts';
+import {uiTexts} from '../../src/base/text/console.ts';
 import {toAscii} from '../../src/views/kit/glyphs.ts';
 
 it('writes every English text of the console in ASCII alone', () => {

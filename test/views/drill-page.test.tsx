@@ -1,7 +1,7 @@
 // The page of a drill: what an operator reads from it while something is broken on purpose.
 
 import {describe, expect, it} from 'vitest';
-import {type ConsoleState, topLayer} from '../../src/state/console-state.ts';
+import {type ConsoleState, topLayer} from '../../src/terminal/state/console-state.ts';
 import {buildDrillEvents} from '../state/builders/drill.ts';
 import {buildJudgement} from '../state/builders/judgement.ts';
 import {after, buildState} from '../state/builders/state.ts';

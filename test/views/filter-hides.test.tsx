@@ -1,7 +1,7 @@
 // What a filter hides is said to be hidden: an emptied list never reads as a cluster that is well, nor as a whole plan.
 
 import {expect, it} from 'vitest';
-import type {ConsoleEvent} from '../../src/state/console-event.ts';
+import type {ConsoleEvent} from '../../src/terminal/state/console-event.ts';
 import {buildFinding, buildJudgement, startOfTest} from '../state/builders/judgement.ts';
 import {buildActionPlan, buildState} from '../state/builders/state.ts';
 import {drawFrame} from './frame.tsx';

@@ -2,7 +2,7 @@
 
 import {renderToString} from 'ink';
 import stringWidth from 'string-width';
-import type {ConsoleState} from '../../src/state/console-state.ts';
+import type {ConsoleState} from '../../src/terminal/state/console-state.ts';
 import {makeStyle, type StyleOptions} from '../../src/views/kit/style.ts';
 import {Screen} from '../../src/views/screen.tsx';
 

@@ -1,12 +1,12 @@
 // The key help describes the page from which it was opened.
 
 import {describe, expect, it} from 'vitest';
-import {scopes} from '../../src/core/command.ts';
-import type {Language} from '../../src/core/message.ts';
-import {commandTable} from '../../src/keys/command-table.ts';
-import {keyTextId} from '../../src/keys/key-text.ts';
-import type {ConsoleEvent} from '../../src/state/console-event.ts';
-import {atStart} from '../../src/state/layers.ts';
+import {scopes} from '../../src/base/core/command.ts';
+import type {Language} from '../../src/base/core/message.ts';
+import {commandTable} from '../../src/terminal/keys/command-table.ts';
+import {keyTextId} from '../../src/terminal/keys/key-text.ts';
+import type {ConsoleEvent} from '../../src/terminal/state/console-event.ts';
+import {atStart} from '../../src/terminal/state/layers.ts';
 import {helpPage} from '../../src/views/help-page.ts';
 import {rowWidth} from '../../src/views/kit/row.ts';
 import {makeStyle} from '../../src/views/kit/style.ts';

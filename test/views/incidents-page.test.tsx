@@ -1,7 +1,7 @@
 // The list of incidents distinguishes what is happening now from an old record whose end nobody observed.
 
 import {expect, it} from 'vitest';
-import {IncidentTracker} from '../../src/incidents/tracker.ts';
+import {IncidentTracker} from '../../src/engine/incidents/tracker.ts';
 import {shiftTimes} from '../incidents/shift-times.ts';
 import {buildState} from '../state/builders/state.ts';
 import {recordedCluster, withoutAnswer} from '../support/recorded-cluster.ts';

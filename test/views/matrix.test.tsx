@@ -1,9 +1,9 @@
 // The matrix of the overview: what it leaves out on a small screen never turns a verdict into its opposite.
 
 import {describe, expect, it} from 'vitest';
-import type {ServiceId} from '../../src/core/service.ts';
-import type {Judgement} from '../../src/core/verdict.ts';
-import {joined, word} from '../../src/text/cells.ts';
+import type {ServiceId} from '../../src/base/core/service.ts';
+import type {Judgement} from '../../src/base/core/verdict.ts';
+import {joined, word} from '../../src/base/text/cells.ts';
 import {buildJudgement} from '../state/builders/judgement.ts';
 import {buildState} from '../state/builders/state.ts';
 import {drawFrame} from './frame.tsx';

@@ -1,8 +1,8 @@
 // What could not be seen is called unknown on every page, never a loss: a path that is broken takes nothing from its owner.
 
 import {describe, expect, it} from 'vitest';
-import type {Judgement} from '../../src/core/verdict.ts';
-import {locateVip} from '../../src/core/vip-location.ts';
+import type {Judgement} from '../../src/base/core/verdict.ts';
+import {locateVip} from '../../src/base/core/vip-location.ts';
 import {buildJudgement, threeHosts} from '../state/builders/judgement.ts';
 import {buildState} from '../state/builders/state.ts';
 import {drawFrame} from './frame.tsx';

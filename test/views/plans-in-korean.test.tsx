@@ -4,13 +4,13 @@ import stringWidth from 'string-width';
 import {describe, expect, it} from 'vitest';
 import {drills} from '../../src/actions/drills/catalogue.ts';
 import {plannerOf} from '../../src/actions/registry.ts';
-import {planText} from '../../src/cli/run/plan-text.ts';
-import type {ActionInput} from '../../src/core/action-form.ts';
-import {type Text, translate} from '../../src/core/message.ts';
-import type {EvidenceTable, Plan, PlanResult} from '../../src/core/plan.ts';
-import {planHash} from '../../src/core/plan-hash.ts';
-import type {Snapshot} from '../../src/core/snapshot.ts';
-import {findingText} from '../../src/text/findings.ts';
+import type {ActionInput} from '../../src/base/core/action-form.ts';
+import {type Text, translate} from '../../src/base/core/message.ts';
+import type {EvidenceTable, Plan, PlanResult} from '../../src/base/core/plan.ts';
+import {planHash} from '../../src/base/core/plan-hash.ts';
+import type {Snapshot} from '../../src/base/core/snapshot.ts';
+import {findingText} from '../../src/base/text/findings.ts';
+import {planText} from '../../src/terminal/cli/run/plan-text.ts';
 import {
   bareSnapshot,
   configOf,

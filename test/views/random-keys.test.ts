@@ -1,13 +1,13 @@
 // Nobody changes a cluster by leaning on the keyboard: thousands of random keys and pastes, and not one call to a writer.
 
 import {describe, expect, it} from 'vitest';
-import {readLine} from '../../src/cli/console/command-line.ts';
-import {completeLine} from '../../src/cli/console/complete-line.ts';
-import {commandTable} from '../../src/keys/command-table.ts';
-import {isUnmarkedPaste, readKeys, type TerminalKey} from '../../src/keys/key-press.ts';
-import type {ConsoleDeps} from '../../src/state/console-deps.ts';
-import {performEffects} from '../../src/state/perform-effects.ts';
-import {createStore} from '../../src/state/store.ts';
+import {readLine} from '../../src/terminal/cli/console/command-line.ts';
+import {completeLine} from '../../src/terminal/cli/console/complete-line.ts';
+import {commandTable} from '../../src/terminal/keys/command-table.ts';
+import {isUnmarkedPaste, readKeys, type TerminalKey} from '../../src/terminal/keys/key-press.ts';
+import type {ConsoleDeps} from '../../src/terminal/state/console-deps.ts';
+import {performEffects} from '../../src/terminal/state/perform-effects.ts';
+import {createStore} from '../../src/terminal/state/store.ts';
 import {eventOfPress} from '../../src/views/key-event.ts';
 import {makeStyle} from '../../src/views/kit/style.ts';
 import {buildFinding, buildJudgement, startOfTest} from '../state/builders/judgement.ts';

@@ -1,10 +1,10 @@
 // The screens over what real controllers said, on an emulated terminal: whole rows, believable cells, at every size and style.
 
 import {beforeAll, describe, expect, it} from 'vitest';
-import type {CommandId} from '../../src/core/command.ts';
-import type {ConsoleEvent} from '../../src/state/console-event.ts';
-import type {ConsoleState} from '../../src/state/console-state.ts';
-import {readingItem} from '../../src/state/reading-items.ts';
+import type {CommandId} from '../../src/base/core/command.ts';
+import type {ConsoleEvent} from '../../src/terminal/state/console-event.ts';
+import type {ConsoleState} from '../../src/terminal/state/console-state.ts';
+import {readingItem} from '../../src/terminal/state/reading-items.ts';
 import type {StyleOptions} from '../../src/views/kit/style.ts';
 import {after, buildState} from '../state/builders/state.ts';
 import {

@@ -1,10 +1,10 @@
 // The page of a run that did not come to its end: what is true now can be read on the smallest usual screen.
 
 import {describe, expect, it} from 'vitest';
-import type {RunEvent, StepResult} from '../../src/core/run-event.ts';
-import {summarizeRun} from '../../src/runner/run-account.ts';
-import type {ConsoleEvent} from '../../src/state/console-event.ts';
-import {type ConsoleState, topLayer} from '../../src/state/console-state.ts';
+import type {RunEvent, StepResult} from '../../src/base/core/run-event.ts';
+import {summarizeRun} from '../../src/engine/runner/run-account.ts';
+import type {ConsoleEvent} from '../../src/terminal/state/console-event.ts';
+import {type ConsoleState, topLayer} from '../../src/terminal/state/console-state.ts';
 import {eventOfPress} from '../../src/views/key-event.ts';
 import {makeStyle} from '../../src/views/kit/style.ts';
 import {startOfTest} from '../state/builders/judgement.ts';

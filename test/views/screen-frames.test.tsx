@@ -1,8 +1,8 @@
 // Every screen at every size: exactly as many lines as the terminal has, none wider, and every row whole or absent.
 
 import {describe, expect, it} from 'vitest';
-import {services} from '../../src/core/service.ts';
-import type {ConsoleState} from '../../src/state/console-state.ts';
+import {services} from '../../src/base/core/service.ts';
+import type {ConsoleState} from '../../src/terminal/state/console-state.ts';
 import {after, buildState} from '../state/builders/state.ts';
 import {drawFrame, widerThan} from './frame.tsx';
 import {everyScreen} from './screens.ts';

@@ -1,13 +1,13 @@
 // Every screen of the console as a list of events that leads to it, for tests that must hold on all of them.
 
-import type {CommandId} from '../../src/core/command.ts';
-import type {EvidenceTable} from '../../src/core/plan.ts';
-import {type ServiceId, services} from '../../src/core/service.ts';
-import type {Judgement} from '../../src/core/verdict.ts';
-import type {ActionPlan} from '../../src/state/console-deps.ts';
-import type {ConsoleEvent} from '../../src/state/console-event.ts';
-import {worldOf} from '../../src/state/replay.ts';
-import {verbatim} from '../../src/text/cells.ts';
+import type {CommandId} from '../../src/base/core/command.ts';
+import type {EvidenceTable} from '../../src/base/core/plan.ts';
+import {type ServiceId, services} from '../../src/base/core/service.ts';
+import type {Judgement} from '../../src/base/core/verdict.ts';
+import {verbatim} from '../../src/base/text/cells.ts';
+import type {ActionPlan} from '../../src/terminal/state/console-deps.ts';
+import type {ConsoleEvent} from '../../src/terminal/state/console-event.ts';
+import {worldOf} from '../../src/terminal/state/replay.ts';
 import {buildDrillEvents} from '../state/builders/drill.ts';
 import {buildFinding, buildJudgement, startOfTest} from '../state/builders/judgement.ts';
 import {buildActionPlan, buildPlan, buildState} from '../state/builders/state.ts';

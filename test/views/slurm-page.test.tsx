@@ -1,9 +1,9 @@
 // The Slurm page shows the failover mechanism that the cluster really uses: the etcd lease, or Slurm's own backups.
 
 import {describe, expect, it} from 'vitest';
-import type {Snapshot} from '../../src/core/snapshot.ts';
+import type {Snapshot} from '../../src/base/core/snapshot.ts';
 import {judgeSlurm} from '../../src/probes/slurm/judge.ts';
-import type {ConsoleEvent} from '../../src/state/console-event.ts';
+import type {ConsoleEvent} from '../../src/terminal/state/console-event.ts';
 import {config, healthy} from '../actions/support/healthy.ts';
 import {buildJudgement} from '../state/builders/judgement.ts';
 import {buildState} from '../state/builders/state.ts';

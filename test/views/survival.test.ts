@@ -2,16 +2,16 @@
 
 import {readFileSync} from 'node:fs';
 import {describe, expect, it} from 'vitest';
-import type {ClusterConfig} from '../../src/config/schema.ts';
-import type {ErrorCode} from '../../src/core/error.ts';
-import {services} from '../../src/core/service.ts';
-import type {Snapshot} from '../../src/core/snapshot.ts';
-import type {Judgement} from '../../src/core/verdict.ts';
-import {collect} from '../../src/monitor/collect.ts';
-import {judge} from '../../src/monitor/judge.ts';
-import type {ConsoleEvent} from '../../src/state/console-event.ts';
-import type {ConsoleState} from '../../src/state/console-state.ts';
-import {readingItem} from '../../src/state/reading-items.ts';
+import type {ErrorCode} from '../../src/base/core/error.ts';
+import {services} from '../../src/base/core/service.ts';
+import type {Snapshot} from '../../src/base/core/snapshot.ts';
+import type {Judgement} from '../../src/base/core/verdict.ts';
+import type {ClusterConfig} from '../../src/engine/config/schema.ts';
+import {collect} from '../../src/engine/monitor/collect.ts';
+import {judge} from '../../src/engine/monitor/judge.ts';
+import type {ConsoleEvent} from '../../src/terminal/state/console-event.ts';
+import type {ConsoleState} from '../../src/terminal/state/console-state.ts';
+import {readingItem} from '../../src/terminal/state/reading-items.ts';
 import {bodyPage} from '../../src/views/body-page.ts';
 import {headerRows} from '../../src/views/header.ts';
 import {paintRow} from '../../src/views/kit/row.ts';

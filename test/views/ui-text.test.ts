@@ -1,7 +1,7 @@
 // The console's words: complete in both languages, with the same holes, and no fact title that no service has.
 
 import {describe, expect, it} from 'vitest';
-import {uiTexts} from '../../src/text/console.ts';
+import {uiTexts} from '../../src/base/text/console.ts';
 
 describe('the words of the console', () => {
   it.each(Object.entries(uiTexts))('are there in both languages: %s', (_id, text) => {

@@ -1,7 +1,7 @@
 // The pages for jobs, nodes and Slurm's tables, drawn by Ink in both sizes and languages, with a controller off.
 
 import {describe, expect, it} from 'vitest';
-import {tableTopics} from '../../src/core/workload.ts';
+import {tableTopics} from '../../src/base/core/workload.ts';
 import {healthy} from '../actions/support/healthy.ts';
 import {buildJudgement} from '../state/builders/judgement.ts';
 import {openKeyboard} from '../state/builders/keyboard.ts';

@@ -1,6 +1,6 @@
 // Controllers whose commands are answered by a function.
 
-import {HpchaError} from '../../src/core/error.ts';
+import {HpchaError} from '../../src/base/core/error.ts';
 import {labConfig} from '../support/lab-config.ts';
 
 type Response = string | {readonly stdout?: string; readonly stderr?: string; readonly exitCode?: number};

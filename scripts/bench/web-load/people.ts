@@ -2,10 +2,10 @@
 // files and jobs.
 
 import {randomBytes} from 'node:crypto';
-import {Secret} from '../../../src/core/secret.ts';
+import {Secret} from '../../../src/base/core/secret.ts';
 import type {Lab} from '../../../src/lab/handle.ts';
-import {makeSignToken} from '../../../src/web/auth/tokens.ts';
-import {settingsPath, webSettingsSchema} from '../../../src/web/settings.ts';
+import {makeSignToken} from '../../../src/portal/auth/tokens.ts';
+import {settingsPath, webSettingsSchema} from '../../../src/portal/settings.ts';
 import type {Visitor} from './load-job.ts';
 
 export const userNetwork = '10.78.0.0/22';

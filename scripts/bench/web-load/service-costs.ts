@@ -1,6 +1,6 @@
 // Samples the memory, CPU time and probe count of one controller's web services during a measurement.
 
-import {webServices} from '../../../src/core/web/services.ts';
+import {webServices} from '../../../src/base/core/web/services.ts';
 import type {Lab} from '../../../src/lab/handle.ts';
 import {on} from './people.ts';
 

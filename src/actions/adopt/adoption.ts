@@ -1,12 +1,12 @@
 // What the parts of an adoption share: the hosts as they were found, and operations that run only once.
 
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Argv} from '../../core/argv.ts';
-import {adoptionDirectory, type InventoryFacts} from '../../core/facts/inventory.ts';
-import type {ExecOperation} from '../../core/operation.ts';
-import type {HostName, ManagedService} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
+import type {Argv} from '../../base/core/argv.ts';
+import {adoptionDirectory, type InventoryFacts} from '../../base/core/facts/inventory.ts';
+import type {ExecOperation} from '../../base/core/operation.ts';
+import type {HostName, ManagedService} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {shellProgram} from '../command-operations.ts';
 import type {StepSpec} from '../step.ts';
 

@@ -1,25 +1,32 @@
 // The findings of `adopt`: what prevents the adoption, what it would lose, and what it leaves behind. All of them are
 // reported before anything changes.
 
-import {vipOwners} from '../../cluster/keepalived.ts';
-import {addressesOf, clusterAddresses, controllerNamed} from '../../config/hosts.ts';
-import {allVips} from '../../config/networks.ts';
+import {adoptionDirectory, type InventoryFacts, redisDirective} from '../../base/core/facts/inventory.ts';
+import {asFinding, type CodeWith, type Finding} from '../../base/core/finding.ts';
+import {isInBlock} from '../../base/core/ipv4.ts';
+import {abbreviateList} from '../../base/core/quantity.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import type {HostName, ManagedService} from '../../base/core/service.ts';
+import {
+  type SlurmLine,
+  sameKey,
+  slurmEntities,
+  slurmGlobals,
+  slurmSetting,
+  slurmValue,
+} from '../../base/core/slurm-conf.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import {webServices} from '../../base/core/web/services.ts';
+import {galeraTlsDirectory, serverSettingsFile} from '../../base/core/written-files.ts';
+import {vipOwners} from '../../engine/cluster/keepalived.ts';
+import {addressesOf, clusterAddresses, controllerNamed} from '../../engine/config/hosts.ts';
+import {allVips} from '../../engine/config/networks.ts';
 import {
   fixedSlurmSettings,
   isAccountingOption,
   isSlurmOption,
   presetSlurmSettings,
-} from '../../config/slurm-options.ts';
-import {adoptionDirectory, type InventoryFacts, redisDirective} from '../../core/facts/inventory.ts';
-import {asFinding, type CodeWith, type Finding} from '../../core/finding.ts';
-import {isInBlock} from '../../core/ipv4.ts';
-import {abbreviateList} from '../../core/quantity.ts';
-import {readingValue} from '../../core/reading.ts';
-import type {HostName, ManagedService} from '../../core/service.ts';
-import {type SlurmLine, sameKey, slurmEntities, slurmGlobals, slurmSetting, slurmValue} from '../../core/slurm-conf.ts';
-import {readingOf} from '../../core/snapshot.ts';
-import {webServices} from '../../core/web/services.ts';
-import {galeraTlsDirectory, serverSettingsFile} from '../../core/written-files.ts';
+} from '../../engine/config/slurm-options.ts';
 import {slurmMeaning} from '../hand-edits.ts';
 import {type PortSource, permittedSource} from '../host/service-ports.ts';
 import {derivedOptions, slurmConf} from '../slurm/conf.ts';

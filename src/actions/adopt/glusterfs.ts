@@ -1,6 +1,6 @@
 // The stage that adds missing bricks to an adopted volume.
 
-import {t} from '../../text/phrases.ts';
+import {t} from '../../base/text/phrases.ts';
 import {configuredShape, knownVolume, withGlusterNames} from '../glusterfs/volume-shape.ts';
 import {noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {surveyOf} from '../platform.ts';

@@ -1,7 +1,7 @@
 // The first and the last stage of an adoption, which run on every host.
 
-import {adoptionDirectory} from '../../core/facts/inventory.ts';
-import {t} from '../../text/phrases.ts';
+import {adoptionDirectory} from '../../base/core/facts/inventory.ts';
+import {t} from '../../base/text/phrases.ts';
 import {type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {type Adoption, adoptOnce, adoptProgram, runUnless} from './adoption.ts';

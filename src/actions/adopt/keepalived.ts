@@ -1,8 +1,8 @@
 // The stages that replace an existing keepalived configuration without losing the VIP.
 
-import {vipOwners} from '../../cluster/keepalived.ts';
-import {adoptionDirectory} from '../../core/facts/inventory.ts';
-import {t} from '../../text/phrases.ts';
+import {adoptionDirectory} from '../../base/core/facts/inventory.ts';
+import {t} from '../../base/text/phrases.ts';
+import {vipOwners} from '../../engine/cluster/keepalived.ts';
 import {inSequence, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {check} from '../step.ts';
 import {type Adoption, adoptOnce, adoptProgram, hostsWith} from './adoption.ts';

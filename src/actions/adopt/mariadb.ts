@@ -1,10 +1,10 @@
 // The stages that adopt an existing Galera cluster.
 
-import {accountingHosts, controllersWith} from '../../config/hosts.ts';
-import {replicationAddress} from '../../config/networks.ts';
-import type {Content} from '../../core/secret.ts';
-import {serverSettingsFile} from '../../core/written-files.ts';
-import {t} from '../../text/phrases.ts';
+import type {Content} from '../../base/core/secret.ts';
+import {serverSettingsFile} from '../../base/core/written-files.ts';
+import {t} from '../../base/text/phrases.ts';
+import {accountingHosts, controllersWith} from '../../engine/config/hosts.ts';
+import {replicationAddress} from '../../engine/config/networks.ts';
 import {noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {textWithSecrets} from '../render.ts';
 import {databasePassword} from '../secret-refs.ts';

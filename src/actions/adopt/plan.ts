@@ -1,13 +1,13 @@
 // Plans `adopt`, which brings a running cluster that was built with other tools under our management. It is the plan of
 // `setup` with further stages. `orderedStages` lists them, and ../extension-points.ts explains their positions.
 
-import {isBuiltByOthers} from '../../cluster/ownership.ts';
-import {adoptionDirectory} from '../../core/facts/inventory.ts';
-import {applyOverrides, type Finding, sortFindings} from '../../core/finding.ts';
-import type {PlanResult, Stage, Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import type {ProbeId} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import {adoptionDirectory} from '../../base/core/facts/inventory.ts';
+import {applyOverrides, type Finding, sortFindings} from '../../base/core/finding.ts';
+import type {PlanResult, Stage, Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {ProbeId} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {isBuiltByOthers} from '../../engine/cluster/ownership.ts';
 import type {ActionContext} from '../action.ts';
 import {extendSetup} from '../extension-points.ts';
 import {hostsWithoutBrick, newBrickBlockers} from '../glusterfs/brick-disks.ts';

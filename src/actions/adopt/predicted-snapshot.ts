@@ -1,9 +1,9 @@
 // Predicts the cluster as the phases of `setup` will find it during an adoption.
 
-import type {SurveyFacts} from '../../core/facts/survey.ts';
-import type {Reading} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
+import type {SurveyFacts} from '../../base/core/facts/survey.ts';
+import type {Reading} from '../../base/core/reading.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
 import {brickOwners, configuredShape} from '../glusterfs/volume-shape.ts';
 import {withConfiguredStateLocation} from '../slurm/predicted-state-location.ts';
 import type {Adoption} from './adoption.ts';

@@ -1,6 +1,6 @@
 // The stage that adopts running Redis servers and sentinels.
 
-import {t} from '../../text/phrases.ts';
+import {t} from '../../base/text/phrases.ts';
 import {type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {firstInstance, sentinelFile} from '../redis/instances.ts';
 import {redisPassword} from '../secret-refs.ts';

@@ -1,9 +1,9 @@
 // The stages that adopt an existing Slurm installation while its jobs keep running.
 
-import {readingValue} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
-import {readingOf} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
 import {noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {slurmControl} from '../slurm/control.ts';
 import {slurmPaths} from '../slurm/paths.ts';

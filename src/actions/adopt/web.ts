@@ -1,7 +1,7 @@
 // The stage that disables the portal of the replaced shell scripts.
 
-import type {Operation} from '../../core/operation.ts';
-import {t} from '../../text/phrases.ts';
+import type {Operation} from '../../base/core/operation.ts';
+import {t} from '../../base/text/phrases.ts';
 import {type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {
   type Adoption,

@@ -1,15 +1,15 @@
 // Plans `backup`: the database backups and, if a restic repository is configured, a snapshot of the cluster. Also plans
 // `backup list` and `backup verify`.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {ActionInput} from '../../core/action-form.ts';
-import {script} from '../../core/argv.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {Text} from '../../core/message.ts';
-import type {Plan, PlanResult} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {readingOf} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {ActionInput} from '../../base/core/action-form.ts';
+import {script} from '../../base/core/argv.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {Plan, PlanResult} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {ActionContext} from '../action.ts';
 import {runAlways, verifyCommand} from '../command-operations.ts';
 import {criticalFinding, unreadControllerFindings} from '../common-findings.ts';

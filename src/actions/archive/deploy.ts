@@ -1,8 +1,13 @@
 // Steps that install restic, its keys and its timer on the database controllers.
 
-import {controllersWith} from '../../config/hosts.ts';
-import {replicationAddress} from '../../config/networks.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
+import type {FilesOperation} from '../../base/core/operation.ts';
+import type {Content} from '../../base/core/secret.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {inProgressDirectory} from '../../base/core/written-files.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import {replicationAddress} from '../../engine/config/networks.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {
   backedUpMounts,
   backedUpSiteMounts,
@@ -10,12 +15,7 @@ import {
   isWithin,
   mountPointOf,
   siteMounts,
-} from '../../config/storage.ts';
-import type {FilesOperation} from '../../core/operation.ts';
-import type {Content} from '../../core/secret.ts';
-import type {HostName} from '../../core/service.ts';
-import {inProgressDirectory} from '../../core/written-files.ts';
-import {t} from '../../text/phrases.ts';
+} from '../../engine/config/storage.ts';
 import {exitsZero} from '../command-operations.ts';
 import type {RootFile} from '../file-steps.ts';
 import {hostnames} from '../hostnames.ts';

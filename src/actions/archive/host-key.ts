@@ -1,7 +1,7 @@
 // Checks that the controllers know the host key of an SFTP repository, before a deployment changes anything.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import {t} from '../../text/phrases.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {shellProgram, verifyCommand} from '../command-operations.ts';
 import {noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {timeouts} from '../timeouts.ts';

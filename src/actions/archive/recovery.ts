@@ -1,12 +1,12 @@
 // The two runs of `restore --all`, whatever it restores from. The first restores the cluster's secrets, before `setup`
 // would generate new ones. The second is `setup`, with the data loaded before anything uses it.
 
-import {isController} from '../../config/hosts.ts';
-import type {Argv} from '../../core/argv.ts';
-import type {Text} from '../../core/message.ts';
-import type {PlanResult} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Argv} from '../../base/core/argv.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {PlanResult} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import {isController} from '../../engine/config/hosts.ts';
 import {criticalFinding} from '../common-findings.ts';
 import {extendSetup} from '../extension-points.ts';
 import {knownVolume} from '../glusterfs/volume-shape.ts';

@@ -1,10 +1,10 @@
 // Plans `restore --all`, which rebuilds the whole cluster on new hosts from a snapshot, or from a dump that it names.
 
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {PlanResult} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {PlanResult} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {runAlways, shellProgram, verifyCommand} from '../command-operations.ts';
 import {criticalFinding} from '../common-findings.ts';
 import {backupDirectory, backupNamePattern, backupScript} from '../mariadb/backup-files.ts';

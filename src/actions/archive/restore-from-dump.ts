@@ -2,13 +2,13 @@
 // copied the dump to one of them. It has the secrets, the databases and Slurm's state, but no files and no Redis keys.
 
 import {programText} from '../../assets.ts';
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {hasGluster, mountPointOf} from '../../config/storage.ts';
-import type {Argv} from '../../core/argv.ts';
-import type {PlanResult} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Argv} from '../../base/core/argv.ts';
+import type {PlanResult} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import {hasGluster, mountPointOf} from '../../engine/config/storage.ts';
 import {shellProgram, verifyCommand} from '../command-operations.ts';
 import {hostnames} from '../hostnames.ts';
 import {inputError} from '../input-validation.ts';

@@ -1,15 +1,15 @@
 // Plans `restore` from a restic snapshot, for a path, a database or a service.
 
 import {posix} from 'node:path';
-import {hasSlurmLease} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {backedUpMounts, isWithin, mountPointOf} from '../../config/storage.ts';
-import type {ActionInput} from '../../core/action-form.ts';
-import type {Text} from '../../core/message.ts';
-import type {EvidenceTable, PlanResult} from '../../core/plan.ts';
-import type {ResticListing} from '../../core/restic-snapshot.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {ActionInput} from '../../base/core/action-form.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {EvidenceTable, PlanResult} from '../../base/core/plan.ts';
+import type {ResticListing} from '../../base/core/restic-snapshot.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import {hasSlurmLease} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import {backedUpMounts, isWithin, mountPointOf} from '../../engine/config/storage.ts';
 import type {ActionContext} from '../action.ts';
 import {exitsZero, runAlways} from '../command-operations.ts';
 import {inputError} from '../input-validation.ts';

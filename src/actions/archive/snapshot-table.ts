@@ -1,8 +1,8 @@
 // The table of restic snapshots that `backup list` and the plan of `restore` show.
 
-import type {EvidenceTable} from '../../core/plan.ts';
-import type {ResticSnapshot} from '../../core/restic-snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {EvidenceTable} from '../../base/core/plan.ts';
+import type {ResticSnapshot} from '../../base/core/restic-snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
 
 export function snapshotTable(snapshots: readonly ResticSnapshot[]): EvidenceTable {
   return {

@@ -1,13 +1,13 @@
 // Chooses the canaries of a drill: which services are watched, and through which path, from the console and from one
 // controller.
 
-import {controllersWith, slurmNodes} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {CanaryRoute, CanaryService, StreamSpec} from '../../core/drill/drill.ts';
-import type {Text} from '../../core/message.ts';
-import type {HostName, ManagedService} from '../../core/service.ts';
-import {readingOf, type Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {CanaryRoute, CanaryService, StreamSpec} from '../../base/core/drill/drill.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {HostName, ManagedService} from '../../base/core/service.ts';
+import {readingOf, type Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith, slurmNodes} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 
 /**
  * At most 50 operations per second and service (docs/development/services.md#drill-engine). A job costs a process and a

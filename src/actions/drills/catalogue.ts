@@ -1,9 +1,9 @@
 // The catalogue of drills (docs/development/services.md#drill-classes): the fault, class, target and expected downtime
 // of each. `drill list` prints it.
 
-import {addressesOf} from '../../config/hosts.ts';
-import type {Predictions} from '../../core/drill/drill.ts';
-import {t} from '../../text/phrases.ts';
+import type {Predictions} from '../../base/core/drill/drill.ts';
+import {t} from '../../base/text/phrases.ts';
+import {addressesOf} from '../../engine/config/hosts.ts';
 import type {DrillContext, DrillDefinition} from './definition.ts';
 import {fillDisk, freezeUnit, killUnit, partition, stopUnit} from './faults.ts';
 import {

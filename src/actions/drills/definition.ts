@@ -1,10 +1,10 @@
 // The shape of an entry in the drill catalogue.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {CanaryRoute, DrillClass, DrillSpec, Injection, Predictions} from '../../core/drill/drill.ts';
-import type {Phrase} from '../../core/message.ts';
-import type {HostName} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
+import type {CanaryRoute, DrillClass, DrillSpec, Injection, Predictions} from '../../base/core/drill/drill.ts';
+import type {Phrase} from '../../base/core/message.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {Fault} from './faults.ts';
 import type {Roles} from './roles.ts';
 

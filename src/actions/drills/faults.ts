@@ -2,7 +2,7 @@
 // to run it.
 
 import {programText} from '../../assets.ts';
-import {quote} from '../../core/quoting.ts';
+import {quote} from '../../base/core/quoting.ts';
 
 /** `inject` prints `injecting` immediately before the fault takes effect. That moment is t = 0. */
 export type Fault = {readonly inject: string; readonly restore: string};

@@ -1,14 +1,14 @@
 // Predicts recovery times in milliseconds from the configured timeouts, before any fault is injected
 // (docs/development/services.md#failover-times).
 
-import {periodSeconds, providerOption} from '../../cluster/galera-options.ts';
-import {hasSlurmLease} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Predictions} from '../../core/drill/drill.ts';
-import {readingValue} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
-import {leaseSeconds} from '../../core/slurm-lease.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
+import type {Predictions} from '../../base/core/drill/drill.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {leaseSeconds} from '../../base/core/slurm-lease.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {periodSeconds, providerOption} from '../../engine/cluster/galera-options.ts';
+import {hasSlurmLease} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {Roles} from './roles.ts';
 import {redisMasters} from './roles.ts';
 

@@ -1,18 +1,18 @@
 // Determines which controller currently has each role that a drill can target.
 
-import {vipOwners} from '../../cluster/keepalived.ts';
-import {redisHosts} from '../../cluster/redis.ts';
-import {clusterView} from '../../cluster/redis-cluster.ts';
-import {sentinelView} from '../../cluster/redis-sentinel.ts';
-import {slurmView} from '../../cluster/slurm.ts';
-import {accountingHosts} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Text} from '../../core/message.ts';
-import {readingValue} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
-import {isRunning} from '../../core/service.ts';
-import {readingOf, type Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Text} from '../../base/core/message.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {isRunning} from '../../base/core/service.ts';
+import {readingOf, type Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {vipOwners} from '../../engine/cluster/keepalived.ts';
+import {redisHosts} from '../../engine/cluster/redis.ts';
+import {clusterView} from '../../engine/cluster/redis-cluster.ts';
+import {sentinelView} from '../../engine/cluster/redis-sentinel.ts';
+import {slurmView} from '../../engine/cluster/slurm.ts';
+import {accountingHosts} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 
 /** A role is null if no controller has it, if several do, or if it could not be read. */
 export type Roles = {

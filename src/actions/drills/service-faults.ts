@@ -1,9 +1,9 @@
 // Faults that are specific to one service, mostly because restoring the service takes more than starting its unit.
 
-import {controllersWith} from '../../config/hosts.ts';
-import type {Injection} from '../../core/drill/drill.ts';
-import {quote} from '../../core/quoting.ts';
-import {slurmBinDirectory} from '../../core/slurm-conf.ts';
+import type {Injection} from '../../base/core/drill/drill.ts';
+import {quote} from '../../base/core/quoting.ts';
+import {slurmBinDirectory} from '../../base/core/slurm-conf.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
 import {sentinelFile} from '../redis/instances.ts';
 import {slurmControl} from '../slurm/control.ts';
 import {leaseCommand} from '../slurm/lease/command.ts';

@@ -1,9 +1,9 @@
 // Refuses a new brick on an unsuitable file system, and reports an existing brick that is on one.
 
-import type {Observed} from '../../cluster/service-hosts.ts';
-import type {BrickMountFacts} from '../../core/facts/brick-mount.ts';
-import {amendFinding, type Finding} from '../../core/finding.ts';
-import type {HostName} from '../../core/service.ts';
+import type {BrickMountFacts} from '../../base/core/facts/brick-mount.ts';
+import {amendFinding, type Finding} from '../../base/core/finding.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {Observed} from '../../engine/cluster/service-hosts.ts';
 import {criticalFinding} from '../common-findings.ts';
 import {hostnames} from '../hostnames.ts';
 import {surveyOf} from '../platform.ts';

@@ -2,12 +2,12 @@
 // the weekly comparison (docs/volume-repair.md#what-survives-a-power-failure).
 
 import {programText} from '../../assets.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {flushedFile, heldBrickFile, unsettledFile} from '../../core/brick-comparison.ts';
-import {executablePath} from '../../core/executable-path.ts';
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import {flushedFile, heldBrickFile, unsettledFile} from '../../base/core/brick-comparison.ts';
+import {executablePath} from '../../base/core/executable-path.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {filesStep, type RootFile} from '../file-steps.ts';
 import {programStep} from '../program-step.ts';
 import {render} from '../render.ts';

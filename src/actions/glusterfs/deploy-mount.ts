@@ -1,11 +1,11 @@
 // Steps that mount the volume on a controller. At boot, the mount waits until the storage pool has quorum.
 
-import {controllersWith} from '../../config/hosts.ts';
-import {glusterName, replicationAddress} from '../../config/networks.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Step} from '../../core/plan.ts';
-import {type HostName, majorityOf} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Step} from '../../base/core/plan.ts';
+import {type HostName, majorityOf} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import {glusterName, replicationAddress} from '../../engine/config/networks.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';
 

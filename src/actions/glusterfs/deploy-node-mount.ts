@@ -1,10 +1,10 @@
 // Steps that mount the volume on a compute node, so that jobs see the same paths as on the controllers.
 
-import {controllersWith} from '../../config/hosts.ts';
-import {glusterName} from '../../config/networks.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import {glusterName} from '../../engine/config/networks.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {mountPointStep, mountStep} from './deploy-mount.ts';
 import {remountSteps} from './deploy-remount.ts';
 

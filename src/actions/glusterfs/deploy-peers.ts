@@ -1,12 +1,12 @@
 // Steps that form the trusted storage pool. The first controller probes the others; existing peers are left unchanged.
 
-import {controllersWith} from '../../config/hosts.ts';
-import {glusterName, replicationAddress} from '../../config/networks.ts';
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Argv} from '../../core/argv.ts';
-import type {Step} from '../../core/plan.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Argv} from '../../base/core/argv.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import {glusterName, replicationAddress} from '../../engine/config/networks.ts';
+import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {surveyOf} from '../platform.ts';
 import {check, checkOn, step} from '../step.ts';
 

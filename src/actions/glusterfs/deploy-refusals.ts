@@ -1,11 +1,11 @@
 // The conditions under which phase 1 refuses to create or change the volume, and the warnings that it shows.
 
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
-import type {HostName} from '../../core/service.ts';
-import {readingOf, type Snapshot} from '../../core/snapshot.ts';
-import {phraseOf, t} from '../../text/phrases.ts';
+import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../base/core/finding.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {readingOf, type Snapshot} from '../../base/core/snapshot.ts';
+import {phraseOf, t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {surveyOf} from '../platform.ts';
 import {hostsWithoutBrick, newBrickBlockers} from './brick-disks.ts';
 import {brickOwners, configuredShape, knownVolume, sameShape, shapeText} from './volume-shape.ts';

@@ -1,10 +1,10 @@
 // Installs the remount service, which mounts the volume again after a mount has failed.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Text} from '../../core/message.ts';
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {render} from '../render.ts';
 import {step} from '../step.ts';
 import {runRemountService} from '../storage/remount-service.ts';

@@ -1,12 +1,12 @@
 // Steps that let a controller recover its part of the volume without an operator (docs/volume-repair.md).
 
 import {programText} from '../../assets.ts';
-import {glusterNameOf} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {repairStateDirectory} from '../../core/brick-comparison.ts';
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import {repairStateDirectory} from '../../base/core/brick-comparison.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import {glusterNameOf} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {idempotentProgram} from '../command-operations.ts';
 import {writeStep} from '../file-steps.ts';
 import {render} from '../render.ts';

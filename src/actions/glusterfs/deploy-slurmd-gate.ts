@@ -1,8 +1,8 @@
 // Steps that keep slurmd from starting before the shared volume works (docs/volume-repair.md#compute-nodes).
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {writeStep} from '../file-steps.ts';
 import {render} from '../render.ts';
 

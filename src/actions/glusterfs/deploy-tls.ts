@@ -1,12 +1,12 @@
 // Steps that turn Gluster's TLS on or off. If `storage.gluster.tls` is not set, TLS is left as it is.
 
-import {replicationAddress} from '../../config/networks.ts';
-import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {Step} from '../../core/plan.ts';
-import {readingValue} from '../../core/reading.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {Step} from '../../base/core/plan.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {replicationAddress} from '../../engine/config/networks.ts';
+import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {idempotentProgram} from '../command-operations.ts';
 import {directoryStep, writeStep} from '../file-steps.ts';
 import {issueHostCertificate} from '../issue-certificate.ts';

@@ -1,13 +1,13 @@
 // Steps that create, configure and start the volume. They never delete or reset a volume, and never grow one from fewer
 // replicas.
 
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Argv} from '../../core/argv.ts';
-import type {Check} from '../../core/check.ts';
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Argv} from '../../base/core/argv.ts';
+import type {Check} from '../../base/core/check.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {exitsZero, shellProgram} from '../command-operations.ts';
 import {hostnames} from '../hostnames.ts';
 import {check, checkOn, step} from '../step.ts';

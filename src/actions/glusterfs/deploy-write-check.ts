@@ -1,11 +1,11 @@
 // Installs the write check: a service that writes to the mount every few seconds and records its last success.
 // The same service restarts the local brick if it has crashed.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {allHostsSupport} from '../platform.ts';
 import {render, renderPlain} from '../render.ts';
 import {check, step} from '../step.ts';

@@ -1,17 +1,17 @@
 // Phase 1: creates one replicated GlusterFS volume with quorum, and mounts it on every controller and compute node.
 
-import {controllersWith, isLoginNode, isSameHost} from '../../config/hosts.ts';
-import {replicationAddress} from '../../config/networks.ts';
-import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../../config/schema.ts';
-import {homesDirectory, isOnGluster} from '../../config/storage.ts';
-import {hasCapability} from '../../core/capabilities.ts';
-import {maxConcurrentHosts} from '../../core/concurrency.ts';
-import type {Distribution} from '../../core/distribution.ts';
-import type {Stage, Step} from '../../core/plan.ts';
-import {readingValue} from '../../core/reading.ts';
-import {serviceTable} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import {hasCapability} from '../../base/core/capabilities.ts';
+import {maxConcurrentHosts} from '../../base/core/concurrency.ts';
+import type {Distribution} from '../../base/core/distribution.ts';
+import type {Stage, Step} from '../../base/core/plan.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import {serviceTable} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith, isLoginNode, isSameHost} from '../../engine/config/hosts.ts';
+import {replicationAddress} from '../../engine/config/networks.ts';
+import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../../engine/config/schema.ts';
+import {homesDirectory, isOnGluster} from '../../engine/config/storage.ts';
 import {proveStampSteps} from '../host/deploy-port-guard.ts';
 import {homeSteps} from '../host/deploy-site.ts';
 import {packageStep} from '../package-step.ts';

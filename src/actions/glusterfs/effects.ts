@@ -1,13 +1,13 @@
 // Predicts what losing one controller would do to the volume.
 
-import {sparePoolMembers} from '../../cluster/gluster-peers.ts';
-import {usesServerQuorum, volumeWithout} from '../../cluster/glusterfs.ts';
-import {brickControllers} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Finding} from '../../core/finding.ts';
-import {readingValue} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
-import {readingOf, type Snapshot} from '../../core/snapshot.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {readingOf, type Snapshot} from '../../base/core/snapshot.ts';
+import {sparePoolMembers} from '../../engine/cluster/gluster-peers.ts';
+import {usesServerQuorum, volumeWithout} from '../../engine/cluster/glusterfs.ts';
+import {brickControllers} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {MakeFinding} from '../drain.ts';
 import type {Volume} from './volume.ts';
 

@@ -1,13 +1,13 @@
 // The plan of `heal-gluster`: starts offline bricks, repairs GFID mismatches and waits for self-heal to finish.
 
-import {findPeerEntry} from '../../cluster/gluster-peers.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {amendFinding} from '../../core/finding.ts';
-import type {PlanResult, Stage, Step} from '../../core/plan.ts';
-import {readingValue} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
-import {readingOf} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import {amendFinding} from '../../base/core/finding.ts';
+import type {PlanResult, Stage, Step} from '../../base/core/plan.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {findPeerEntry} from '../../engine/cluster/gluster-peers.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {ActionContext} from '../action.ts';
 import {runAlways, waitOnly} from '../command-operations.ts';
 import type {HostStep} from '../plan-fragment.ts';

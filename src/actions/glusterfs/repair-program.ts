@@ -1,9 +1,9 @@
 // The command lines of programs/glusterfs/repair.sh, which the controllers run themselves and `heal-gluster` sends.
 
 import {programText} from '../../assets.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {type Argv, script} from '../../core/argv.ts';
-import {repairStateDirectory} from '../../core/brick-comparison.ts';
+import {type Argv, script} from '../../base/core/argv.ts';
+import {repairStateDirectory} from '../../base/core/brick-comparison.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 
 export const guardScript = '/usr/local/lib/hpcha/gluster-guard-store';
 const storeAndBackup = ['/var/lib/glusterd', '/var/lib/hpcha/glusterd-store.tar'];

@@ -1,8 +1,8 @@
 // What the repair script leaves behind: its report of unreadable entries, and the file versions that it has replaced.
 
-import {readingValue} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
-import {readingOf} from '../../core/snapshot.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
 import type {ActionContext} from '../action.ts';
 
 export function hostsWithUnreadableEntries({

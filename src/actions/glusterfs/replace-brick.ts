@@ -1,12 +1,12 @@
 // The plan of `replace-brick`: makes an empty disk at the same path a brick again, and heals it from the other bricks
 // (docs/development/services.md#replaced-controller).
 
-import {brickControllers} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {script} from '../../core/argv.ts';
-import type {PlanResult, Stage, Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import {script} from '../../base/core/argv.ts';
+import type {PlanResult, Stage, Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import {brickControllers} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {ActionContext} from '../action.ts';
 import {exitsZero, runAlways, shellProgram} from '../command-operations.ts';
 import {check, checkOn, step} from '../step.ts';

@@ -1,9 +1,9 @@
 // The plan of `settle-gluster-entry`: resolves one split-brain entry in favor of the brick that the operator names
 // (docs/development/services.md#gluster-quorum).
 
-import type {PlanResult} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {PlanResult} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {runAlways} from '../command-operations.ts';
 import {step} from '../step.ts';

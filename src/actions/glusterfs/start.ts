@@ -1,7 +1,7 @@
 // Starts glusterd, the volume and its mounts for `start --degraded`.
 
-import {controllersWith} from '../../config/hosts.ts';
-import {t} from '../../text/phrases.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
 import {inSequence, noStages, type PlanFragment, stageFragment, unassignedStage} from '../plan-fragment.ts';
 import {among, type StartContext, startUnit} from '../start-part.ts';
 import {check} from '../step.ts';

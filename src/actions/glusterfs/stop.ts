@@ -1,15 +1,15 @@
 // GlusterFS's share of `stop`: unmounts the volume, stops it, and stops glusterd.
 
 import {programText} from '../../assets.ts';
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {script} from '../../core/argv.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {Stage, Step} from '../../core/plan.ts';
-import {readingValue} from '../../core/reading.ts';
-import {type HostName, isRunning} from '../../core/service.ts';
-import {readingOf, type Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import {script} from '../../base/core/argv.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {Stage, Step} from '../../base/core/plan.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import {type HostName, isRunning} from '../../base/core/service.ts';
+import {readingOf, type Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {ActionContext} from '../action.ts';
 import {check, step} from '../step.ts';
 import type {StopInput, StopPart} from '../stop-part.ts';

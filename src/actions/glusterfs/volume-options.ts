@@ -1,9 +1,9 @@
 // The options that are set on the volume: quorum, self-heal, timeouts and allowed clients.
 
-import {addressesOf, controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {trustedPatterns} from '../../config/trusted-hosts.ts';
-import {addressPatterns} from '../../core/ipv4.ts';
+import {addressPatterns} from '../../base/core/ipv4.ts';
+import {addressesOf, controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import {trustedPatterns} from '../../engine/config/trusted-hosts.ts';
 import {tlsOptions} from './deploy-tls.ts';
 
 /**

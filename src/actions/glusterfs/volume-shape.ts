@@ -1,9 +1,9 @@
 // The shape of the volume (replica count and bricks), as configured and as observed, in a form that can be compared.
 
-import {brickControllers, controllerNamed, controllersWith, glusterNameOf} from '../../config/hosts.ts';
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import {readingValue} from '../../core/reading.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {brickControllers, controllerNamed, controllersWith, glusterNameOf} from '../../engine/config/hosts.ts';
+import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {surveyOf} from '../platform.ts';
 
 export type VolumeShape = {

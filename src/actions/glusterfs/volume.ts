@@ -1,12 +1,12 @@
 // Reads the Gluster volume from a snapshot for the operations on it, and lists its bricks as an evidence table.
 
-import type {GlusterVolumeFacts} from '../../core/facts/gluster.ts';
-import {asFinding, type Finding, type FindingArgs, type FindingCode} from '../../core/finding.ts';
-import type {EvidenceTable, PlanResult} from '../../core/plan.ts';
-import {readingValue} from '../../core/reading.ts';
-import {type HostName, isRunning} from '../../core/service.ts';
-import {type ProbeId, readingOf} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {GlusterVolumeFacts} from '../../base/core/facts/gluster.ts';
+import {asFinding, type Finding, type FindingArgs, type FindingCode} from '../../base/core/finding.ts';
+import type {EvidenceTable, PlanResult} from '../../base/core/plan.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import {type HostName, isRunning} from '../../base/core/service.ts';
+import {type ProbeId, readingOf} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 
 export const glusterNeeds: readonly ProbeId[] = ['reach', 'glusterfs', 'glusterVolume'];

@@ -2,15 +2,15 @@
 
 import {posix} from 'node:path';
 import {programText} from '../../assets.ts';
-import {controllersWith, slurmClusterName} from '../../config/hosts.ts';
-import {replicationAddress} from '../../config/networks.ts';
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import {homesDirectory, isSharedOnController} from '../../config/storage.ts';
-import {userChecksOn} from '../../config/user-checks.ts';
-import {defaultMaxPrologSeconds} from '../../core/node-health.ts';
-import type {Step} from '../../core/plan.ts';
-import {failuresToConfirm, type UserCheckName, userChecksDirectory} from '../../core/user-checks.ts';
-import {t} from '../../text/phrases.ts';
+import {defaultMaxPrologSeconds} from '../../base/core/node-health.ts';
+import type {Step} from '../../base/core/plan.ts';
+import {failuresToConfirm, type UserCheckName, userChecksDirectory} from '../../base/core/user-checks.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith, slurmClusterName} from '../../engine/config/hosts.ts';
+import {replicationAddress} from '../../engine/config/networks.ts';
+import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
+import {homesDirectory, isSharedOnController} from '../../engine/config/storage.ts';
+import {userChecksOn} from '../../engine/config/user-checks.ts';
 import {filesStep} from '../file-steps.ts';
 import {writeErrorFile} from '../glusterfs/deploy-write-check.ts';
 import {hostnames} from '../hostnames.ts';

@@ -1,19 +1,19 @@
 // Installs the health checks of a compute node, and the slurm.conf settings that run them.
 
 import {programText} from '../../assets.ts';
-import {hasGpus, isController, slurmNodes} from '../../config/hosts.ts';
-import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
-import {hasGluster, homesDirectory, siteMountOf, siteMountsOn} from '../../config/storage.ts';
-import type {SiteMount} from '../../config/storage-schema.ts';
 import {
   defaultMaxDrainedPercent,
   defaultMaxPrologSeconds,
   healthReasonPrefix,
   nodeCheckNames,
-} from '../../core/node-health.ts';
-import type {Step} from '../../core/plan.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+} from '../../base/core/node-health.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {hasGpus, isController, slurmNodes} from '../../engine/config/hosts.ts';
+import type {ClusterConfig, ComputeNodeConfig} from '../../engine/config/schema.ts';
+import {hasGluster, homesDirectory, siteMountOf, siteMountsOn} from '../../engine/config/storage.ts';
+import type {SiteMount} from '../../engine/config/storage-schema.ts';
 import {filesStep, type RootFile} from '../file-steps.ts';
 import {render} from '../render.ts';
 import {slurmUid} from '../slurm/deploy-accounts.ts';

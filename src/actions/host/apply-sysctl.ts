@@ -1,8 +1,8 @@
 // Steps that write and apply a file in /etc/sysctl.d, unless the kernel already has its values.
 
-import type {Text} from '../../core/message.ts';
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
 import {writeStep} from '../file-steps.ts';
 import {step} from '../step.ts';
 

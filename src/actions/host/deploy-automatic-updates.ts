@@ -1,7 +1,7 @@
 // Keeps unattended-upgrades and needrestart from restarting the cluster's services outside a plan.
 
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
 import {writeStep} from '../file-steps.ts';
 import {render} from '../render.ts';
 

@@ -1,9 +1,9 @@
 // Steps that create the directories for our state, logs and marker files, and configure log rotation.
 
-import type {Step} from '../../core/plan.ts';
-import {generatedSecretsDirectory} from '../../core/secret.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Step} from '../../base/core/plan.ts';
+import {generatedSecretsDirectory} from '../../base/core/secret.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
 import {render} from '../render.ts';
 import {step} from '../step.ts';
 

@@ -1,12 +1,12 @@
 // Steps that load the nftables table which restricts the ports of services with credentials to the hosts that need
 // them. The other services are behind the port guard, which cannot be turned off (deploy-port-guard.ts).
 
-import {addressesOf, clusterAddresses, controllerNamed} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {memoizeByObject} from '../../core/memoize.ts';
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import {memoizeByObject} from '../../base/core/memoize.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import {addressesOf, clusterAddresses, controllerNamed} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {writeStep} from '../file-steps.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';

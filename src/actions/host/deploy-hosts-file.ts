@@ -1,13 +1,13 @@
 // Steps that list every host of the cluster in /etc/hosts, so that no service depends on DNS.
 
-import {allHosts, hostNamed} from '../../config/hosts.ts';
-import {glusterName, replicationAddress} from '../../config/networks.ts';
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import {memoizeByObject} from '../../core/memoize.ts';
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {shortName} from '../../core/short-name.ts';
-import {t} from '../../text/phrases.ts';
+import {memoizeByObject} from '../../base/core/memoize.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {shortName} from '../../base/core/short-name.ts';
+import {t} from '../../base/text/phrases.ts';
+import {allHosts, hostNamed} from '../../engine/config/hosts.ts';
+import {glusterName, replicationAddress} from '../../engine/config/networks.ts';
+import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {step} from '../step.ts';
 
 /**

@@ -1,9 +1,9 @@
 // Steps that raise the session limits for open files and locked memory and, outside containers, apply the sysctl
 // settings.
 
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
 import {render, renderPlain} from '../render.ts';
 import {step} from '../step.ts';
 import {applySysctlStep} from './apply-sysctl.ts';

@@ -1,10 +1,10 @@
 // Steps that keep the users who log in to a controller from overloading its services.
 
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import {defaultLoginLimits} from '../../core/login-limits.ts';
-import type {Step} from '../../core/plan.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import {defaultLoginLimits} from '../../base/core/login-limits.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {idempotentProgram} from '../command-operations.ts';
 import {packageStep} from '../package-step.ts';
 import {distributionOn, surveyOf} from '../platform.ts';

@@ -4,16 +4,16 @@
 // permitted account opens it, and the controllers reject connections without the stamp. Only root can set the stamp. A
 // host that lacks its rules is therefore locked out instead of being a way in (docs/security.md#the-port-guard).
 
-import {addressesOf, clusterAddresses, controllerNamed, controllersWith} from '../../config/hosts.ts';
-import {glusterName} from '../../config/networks.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Finding} from '../../core/finding.ts';
-import {memoizeByObject} from '../../core/memoize.ts';
-import type {Step} from '../../core/plan.ts';
-import {portGuardTable, portGuardUnit} from '../../core/port-guard.ts';
-import type {Content} from '../../core/secret.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import {memoizeByObject} from '../../base/core/memoize.ts';
+import type {Step} from '../../base/core/plan.ts';
+import {portGuardTable, portGuardUnit} from '../../base/core/port-guard.ts';
+import type {Content} from '../../base/core/secret.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import {addressesOf, clusterAddresses, controllerNamed, controllersWith} from '../../engine/config/hosts.ts';
+import {glusterName} from '../../engine/config/networks.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {shellProgram, verifyCommand} from '../command-operations.ts';
 import {filesStep, type RootFile} from '../file-steps.ts';
 import {render} from '../render.ts';

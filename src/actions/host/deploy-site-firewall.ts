@@ -1,14 +1,14 @@
 // Opens the site's own firewall (ufw or firewalld) for the cluster's traffic.
 
-import {clusterAddresses, controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {SurveyFacts} from '../../core/facts/survey.ts';
-import {addressBlocks} from '../../core/ipv4.ts';
-import {memoizeByObject} from '../../core/memoize.ts';
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {appPortRanges, formatPortRange} from '../../core/web/app-ports.ts';
-import {t} from '../../text/phrases.ts';
+import type {SurveyFacts} from '../../base/core/facts/survey.ts';
+import {addressBlocks} from '../../base/core/ipv4.ts';
+import {memoizeByObject} from '../../base/core/memoize.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {appPortRanges, formatPortRange} from '../../base/core/web/app-ports.ts';
+import {t} from '../../base/text/phrases.ts';
+import {clusterAddresses, controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {idempotentProgram} from '../command-operations.ts';
 import {step} from '../step.ts';
 

@@ -1,13 +1,13 @@
 // Steps for what the site configures on its hosts: users with the same UID everywhere, extra packages, and uploaded
 // files.
 
-import {isLoginNode, isSlurmNode} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {homesDirectory} from '../../config/storage.ts';
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {isLoginNode, isSlurmNode} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import {homesDirectory} from '../../engine/config/storage.ts';
 import {idempotentProgram} from '../command-operations.ts';
 import {backupTimeoutMs} from '../mariadb/backup-steps.ts';
 import {packageStep} from '../package-step.ts';

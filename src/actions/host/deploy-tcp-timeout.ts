@@ -3,9 +3,9 @@
 // TCP keepalive works only on an idle connection. With data in flight, Linux retries for about 15 minutes. glusterd
 // counts the host as connected for that long, and every `gluster volume` command waits for it.
 
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
 import {sysctlSettingSteps} from './apply-sysctl.ts';
 
 /** This takes about 100 s, the shortest time that RFC 1122 recommends. */

@@ -1,10 +1,10 @@
 // The step that sets the time zone, if the configuration specifies one.
 
 import {programText} from '../../assets.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {step} from '../step.ts';
 
 const setZone = programText('host/set-zone.sh');

@@ -1,15 +1,15 @@
 // Steps that give every host the configured users and groups, with the same IDs and memberships.
 
-import {userNames} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {homesDirectory} from '../../config/storage.ts';
-import type {Finding} from '../../core/finding.ts';
-import {membershipKey, membershipRecordPath} from '../../core/memberships.ts';
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {compressHostlist} from '../../core/slurm-hostlist.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import {membershipKey, membershipRecordPath} from '../../base/core/memberships.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {compressHostlist} from '../../base/core/slurm-hostlist.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {userNames} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import {homesDirectory} from '../../engine/config/storage.ts';
 import {idempotentProgram} from '../command-operations.ts';
 import {plannedHosts, surveyOf} from '../platform.ts';
 import {step} from '../step.ts';

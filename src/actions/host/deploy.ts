@@ -1,14 +1,14 @@
 // Phase 0 prepares every host for the services: packages, /etc/hosts, time, firewall, limits, and directories for logs
 // and state.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import {maxConcurrentHosts} from '../../core/concurrency.ts';
-import type {Stage, Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {compressHostlist} from '../../core/slurm-hostlist.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {word} from '../../text/cells.ts';
-import {t} from '../../text/phrases.ts';
+import {maxConcurrentHosts} from '../../base/core/concurrency.ts';
+import type {Stage, Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {compressHostlist} from '../../base/core/slurm-hostlist.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {word} from '../../base/text/cells.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {packageStep} from '../package-step.ts';
 import type {Phase, PhasePart} from '../phase.ts';
 import {distributionOn, plannedHosts, surveyOf} from '../platform.ts';

@@ -2,12 +2,12 @@
 // `start` run it first.
 
 import {programText} from '../../assets.ts';
-import {type Argv, withConstants} from '../../core/argv.ts';
-import {HpchaError} from '../../core/error.ts';
-import type {Plan, PlanResult, Stage} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import type {ProbeId} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import {type Argv, withConstants} from '../../base/core/argv.ts';
+import {HpchaError} from '../../base/core/error.ts';
+import type {Plan, PlanResult, Stage} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {ProbeId} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {step} from '../step.ts';
 

@@ -1,14 +1,14 @@
 // Reports controllers that are below the recommended hardware or number. These findings never refuse a plan, because
 // labs and small sites are smaller.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {SurveyFacts} from '../../core/facts/survey.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {FindingLevel} from '../../core/level.ts';
-import type {Text} from '../../core/message.ts';
-import type {HostName} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {SurveyFacts} from '../../base/core/facts/survey.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {FindingLevel} from '../../base/core/level.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {surveyOf} from '../platform.ts';
 
 /** The recommended minimum for a controller. */

@@ -1,13 +1,13 @@
 // Reports hosts that differ from the configuration: a missing IP address, another host name, or a firewall of their
 // own.
 
-import {addressesOf, controllerNamed} from '../../config/hosts.ts';
-import {addressesByRole, type HostAddresses, replicationAddress} from '../../config/networks.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {HostName} from '../../core/service.ts';
-import {shortName} from '../../core/short-name.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {shortName} from '../../base/core/short-name.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {addressesOf, controllerNamed} from '../../engine/config/hosts.ts';
+import {addressesByRole, type HostAddresses, replicationAddress} from '../../engine/config/networks.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {plannedHosts, surveyOf} from '../platform.ts';
 import {siteFirewallCommands} from './deploy-site-firewall.ts';
 

@@ -1,12 +1,12 @@
 // Decides which group memberships `setup` removes from a host (docs/configure/users.md#groups).
 
 import {crc32} from 'node:zlib';
-import {hostNamed} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {type Membership, membershipKey, membershipsOf} from '../../core/memberships.ts';
-import {readingValue} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
-import {readingOf, type Snapshot} from '../../core/snapshot.ts';
+import {type Membership, membershipKey, membershipsOf} from '../../base/core/memberships.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {readingOf, type Snapshot} from '../../base/core/snapshot.ts';
+import {hostNamed} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {surveyOf} from '../platform.ts';
 
 /** The GID of a group without a configured one. It depends only on the name, so every host gets the same. */

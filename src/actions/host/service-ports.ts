@@ -1,11 +1,11 @@
 // The ports of the cluster's services, with the hosts and the accounts that may connect to them.
 
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {hasGluster} from '../../config/storage.ts';
-import {recoveryPeerPort} from '../../core/galera-recovery.ts';
-import {leasePorts} from '../../core/slurm-lease.ts';
-import {webServices} from '../../core/web/services.ts';
+import {recoveryPeerPort} from '../../base/core/galera-recovery.ts';
+import {leasePorts} from '../../base/core/slurm-lease.ts';
+import {webServices} from '../../base/core/web/services.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import {hasGluster} from '../../engine/config/storage.ts';
 import {witnessPort} from '../keepalived/witness.ts';
 import {peerPort, prometheus} from '../web/paths.ts';
 

@@ -1,18 +1,18 @@
 // The VIP as actions see it: its owners, the controller that would win an election, and the blockers of each candidate.
 
-import {mountFault} from '../../cluster/gluster-mount.ts';
-import {vipOwners} from '../../cluster/keepalived.ts';
-import {acceptsQueries} from '../../cluster/mariadb.ts';
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {KeepalivedFacts} from '../../core/facts/keepalived.ts';
-import {asFinding, type Finding, type FindingStatement} from '../../core/finding.ts';
-import type {Text} from '../../core/message.ts';
-import type {EvidenceTable} from '../../core/plan.ts';
-import {readingValue} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
-import {readingOf, type Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {KeepalivedFacts} from '../../base/core/facts/keepalived.ts';
+import {asFinding, type Finding, type FindingStatement} from '../../base/core/finding.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {EvidenceTable} from '../../base/core/plan.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {readingOf, type Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {mountFault} from '../../engine/cluster/gluster-mount.ts';
+import {vipOwners} from '../../engine/cluster/keepalived.ts';
+import {acceptsQueries} from '../../engine/cluster/mariadb.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 
 /** Every condition for holding the VIP that this controller does not meet (docs/development/services.md#vip-move). */
 export function candidateBlockers(

@@ -1,11 +1,11 @@
 // Steps that write keepalived's configuration and scripts on one controller.
 
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Step} from '../../core/plan.ts';
-import type {Content} from '../../core/secret.ts';
-import type {HostName} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {Content} from '../../base/core/secret.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {surveyOf} from '../platform.ts';
 import {render} from '../render.ts';
 import {step} from '../step.ts';

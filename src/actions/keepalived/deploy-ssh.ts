@@ -3,15 +3,15 @@
 // sshd cannot choose its host key by the IP address that a client connects to, and the site's sshd already listens on
 // all of them. So nftables hands the VIP's connections to a socket of ours, which starts sshd with the shared key.
 
-import {allVips} from '../../config/networks.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Argv} from '../../core/argv.ts';
-import type {Check} from '../../core/check.ts';
-import {vipHostKeyPath, vipSshRulesPath} from '../../core/deployed-choices.ts';
-import type {Step} from '../../core/plan.ts';
-import type {Content} from '../../core/secret.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Argv} from '../../base/core/argv.ts';
+import type {Check} from '../../base/core/check.ts';
+import {vipHostKeyPath, vipSshRulesPath} from '../../base/core/deployed-choices.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {Content} from '../../base/core/secret.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import {allVips} from '../../engine/config/networks.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {exitsZero, idempotentProgram, shellProgram} from '../command-operations.ts';
 import {filesStep, type RootFile} from '../file-steps.ts';
 import {render} from '../render.ts';

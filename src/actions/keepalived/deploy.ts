@@ -1,14 +1,14 @@
 // Phase 5: deploys keepalived, so that exactly one controller holds the VIP and another takes it over on a failure.
 
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Check} from '../../core/check.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {Stage, Step} from '../../core/plan.ts';
-import {readingValue} from '../../core/reading.ts';
-import {type HostName, isRunning, serviceTable} from '../../core/service.ts';
-import {readingOf, type Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Check} from '../../base/core/check.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {Stage, Step} from '../../base/core/plan.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import {type HostName, isRunning, serviceTable} from '../../base/core/service.ts';
+import {readingOf, type Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {waitOnly} from '../command-operations.ts';
 import {hostnames} from '../hostnames.ts';
 import {packageStep} from '../package-step.ts';

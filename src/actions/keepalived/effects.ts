@@ -1,9 +1,9 @@
 // Predicts what losing one controller would do to the VIP.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {HostName} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {MakeFinding} from '../drain.ts';
 import {predictedWinner, vipView} from './candidates.ts';
 

@@ -1,10 +1,10 @@
 // The plan of `failover-vip`: a planned move of the VIP to another controller (docs/development/services.md#vip-move).
 
-import {applyOverrides, type Finding} from '../../core/finding.ts';
-import type {Plan, PlanResult} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import type {ProbeId, Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import {applyOverrides, type Finding} from '../../base/core/finding.ts';
+import type {Plan, PlanResult} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {ProbeId, Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {unreadControllerFindings} from '../common-findings.ts';
 import {predictedWinner, type VipCandidate, type VipView, vipTable, vipView} from './candidates.ts';

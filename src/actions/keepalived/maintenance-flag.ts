@@ -2,11 +2,11 @@
 // (docs/development/services.md#vip-move).
 
 import {programText} from '../../assets.ts';
-import type {Check} from '../../core/check.ts';
-import type {Text} from '../../core/message.ts';
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Check} from '../../base/core/check.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
 import {check, step} from '../step.ts';
 
 const setScript = programText('keepalived/set-maintenance.sh');

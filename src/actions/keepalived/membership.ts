@@ -1,11 +1,11 @@
 // Keeps a controller that was replaced or removed while it was down from starting its services again. Each installation
 // has a random ID, because a successor may have the same name and address.
 
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Stage, Step} from '../../core/plan.ts';
-import {managedServices, serviceTable} from '../../core/service.ts';
-import {leaseUnits} from '../../core/slurm-lease.ts';
-import {t} from '../../text/phrases.ts';
+import type {Stage, Step} from '../../base/core/plan.ts';
+import {managedServices, serviceTable} from '../../base/core/service.ts';
+import {leaseUnits} from '../../base/core/slurm-lease.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {idempotentProgram} from '../command-operations.ts';
 import {writeStep} from '../file-steps.ts';
 import {render, renderPlain} from '../render.ts';

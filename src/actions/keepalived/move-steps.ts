@@ -2,10 +2,10 @@
 // owner, and clear the flags even after a failure.
 
 import {programText} from '../../assets.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Stage, Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Stage, Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {check, step} from '../step.ts';
 import {predictedWinner, type VipCandidate, type VipView} from './candidates.ts';
 import {clearMaintenanceFlagStep, setMaintenanceFlagStep} from './maintenance-flag.ts';

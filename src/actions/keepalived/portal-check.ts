@@ -1,7 +1,7 @@
 // Turns the VIP's health check of the portal on again when nginx starts after `stop --service web`.
 
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
 import {writeStep} from '../file-steps.ts';
 import {render} from '../render.ts';
 import {inServiceMarker, proxyUnit, systemdDirectory} from '../web/paths.ts';

@@ -1,8 +1,8 @@
 // The health check that keeps the VIP away from a controller that is cut off from the others
 // (docs/decisions/0003-checks-of-the-virtual-address.md).
 
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import {majorityOf} from '../../core/service.ts';
+import {majorityOf} from '../../base/core/service.ts';
+import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {renderPlain} from '../render.ts';
 import {hasQuorumCheck, healthChecksOf} from './settings.ts';
 import {peerWitnessAddresses, witnessPort} from './witness.ts';

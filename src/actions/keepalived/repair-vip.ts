@@ -2,12 +2,12 @@
 // (docs/development/services.md#vip-ownership).
 
 import {programText} from '../../assets.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {Danger, Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {isRunning} from '../../core/service.ts';
-import type {ProbeId} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {Danger, Plan, PlanResult, Stage, Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {isRunning} from '../../base/core/service.ts';
+import type {ProbeId} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {check, step} from '../step.ts';
 import {type VipCandidate, type VipView, vipTable, vipView} from './candidates.ts';

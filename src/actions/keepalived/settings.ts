@@ -1,13 +1,13 @@
 // The keepalived settings of one controller, as data for the template. Phase 5 refuses if the interface does not fit.
 
-import {instanceName} from '../../cluster/ownership.ts';
-import {controllersWith} from '../../config/hosts.ts';
-import {addressesByRole, allVips, replicationAddress} from '../../config/networks.ts';
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Finding} from '../../core/finding.ts';
-import {networkOf, sameNetwork} from '../../core/ipv4.ts';
-import type {HostName} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import {networkOf, sameNetwork} from '../../base/core/ipv4.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {instanceName} from '../../engine/cluster/ownership.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import {addressesByRole, allVips, replicationAddress} from '../../engine/config/networks.ts';
+import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {allHostsSupport, surveyOf} from '../platform.ts';
 
 /** How long a starting keepalived waits before it joins the election. This gives services and peers time at boot. */

@@ -1,9 +1,9 @@
 // keepalived's share of `stop`. The VIP owner stops last, so that the VIP does not move.
 
-import {vipOwners} from '../../cluster/keepalived.ts';
-import {controllersWith} from '../../config/hosts.ts';
-import type {Stage} from '../../core/plan.ts';
-import {t} from '../../text/phrases.ts';
+import type {Stage} from '../../base/core/plan.ts';
+import {t} from '../../base/text/phrases.ts';
+import {vipOwners} from '../../engine/cluster/keepalived.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
 import type {ActionContext} from '../action.ts';
 import type {StopInput, StopPart} from '../stop-part.ts';
 import {stopUnitSteps} from '../unit-steps.ts';

@@ -1,8 +1,8 @@
 // Decides on which port, if any, the VIP presents an ssh host key of its own.
 
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {surveyOf} from '../platform.ts';
 
 /** The configuration with `network.vip_ssh_port` set to the port that is in effect, or unset if there is none. */

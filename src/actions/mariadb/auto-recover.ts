@@ -1,14 +1,18 @@
 // The plans that the controllers run without an operator. They are those of `bootstrap-galera`, limited to the rows of
 // its decision table that need no human judgment.
 
-import {decideAutomatically, recoveringHosts, recoveryDeferred} from '../../cluster/galera-bootstrap/automatic.ts';
-import {bootstrapCase} from '../../cluster/galera-bootstrap/bootstrap-case.ts';
-import {galeraFinding} from '../../cluster/galera-bootstrap/findings.ts';
-import type {Finding} from '../../core/finding.ts';
-import {automaticRecoveryAction, candidateDirectory, heldFile} from '../../core/galera-recovery.ts';
-import type {PlanResult} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import {automaticRecoveryAction, candidateDirectory, heldFile} from '../../base/core/galera-recovery.ts';
+import type {PlanResult} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import {
+  decideAutomatically,
+  recoveringHosts,
+  recoveryDeferred,
+} from '../../engine/cluster/galera-bootstrap/automatic.ts';
+import {bootstrapCase} from '../../engine/cluster/galera-bootstrap/bootstrap-case.ts';
+import {galeraFinding} from '../../engine/cluster/galera-bootstrap/findings.ts';
 import type {ActionContext} from '../action.ts';
 import {shellProgram, verifyCommand} from '../command-operations.ts';
 import {pastRunBlockers} from '../past-runs.ts';

@@ -1,14 +1,14 @@
 // Paths and names of the backup script, its units and the backups that it makes.
 
 import {programText} from '../../assets.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {HostName} from '../../core/service.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 
 export const backupScript = '/usr/local/lib/hpcha/backup';
 export const backupService = 'hpcha-backup.service';
 export const backupTimer = 'hpcha-backup.timer';
 
-/** The host probe reads this. It has an empty file per backup, and per result (`src/core/backup-results.ts`). */
+/** The host probe reads this. It has an empty file per backup, and per result (`src/base/core/backup-results.ts`). */
 export const backupIndex = '/var/lib/hpcha/backups';
 
 /** `backup.path` may be a shared mount, so each controller uses its own subdirectory. */

@@ -1,13 +1,13 @@
 // What `backup` and `restore` share: the step that takes a backup, and the controllers on which it may run.
 
-import {galeraEvidence, isSynced} from '../../cluster/galera-bootstrap/evidence.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
-import type {Text} from '../../core/message.ts';
-import type {Step} from '../../core/plan.ts';
-import {readingValue} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
-import {readingOf, type Snapshot} from '../../core/snapshot.ts';
+import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../base/core/finding.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {Step} from '../../base/core/plan.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {readingOf, type Snapshot} from '../../base/core/snapshot.ts';
+import {galeraEvidence, isSynced} from '../../engine/cluster/galera-bootstrap/evidence.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {neverSkip} from '../command-operations.ts';
 import {check, step} from '../step.ts';
 import {backupIndex, backupScript} from './backup-files.ts';

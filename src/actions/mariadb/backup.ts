@@ -1,12 +1,12 @@
 // The dumps of `backup`: each Synced controller backs up its databases and settings to its own disk.
 
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {PlanResult, Stage} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import type {ProbeId, Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {PlanResult, Stage} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {ProbeId, Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {unreadControllerFindings} from '../common-findings.ts';
 import {hostnames} from '../hostnames.ts';
 import {inSequence, type PlanFragment} from '../plan-fragment.ts';

@@ -1,17 +1,17 @@
 // The plan of `bootstrap-galera`: brings Galera servers back into a Primary component. The decision is made in
-// src/cluster/galera-bootstrap; this file turns it into a plan (docs/development/services.md#galera-bootstrap).
+// src/engine/cluster/galera-bootstrap; this file turns it into a plan (docs/development/services.md#galera-bootstrap).
 
-import {type BootstrapCase, bootstrapCase} from '../../cluster/galera-bootstrap/bootstrap-case.ts';
-import {decideBootstrap} from '../../cluster/galera-bootstrap/decide.ts';
-import type {BootstrapDecision} from '../../cluster/galera-bootstrap/decision.ts';
-import {poweredOffNotes} from '../../cluster/galera-bootstrap/findings.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {Text} from '../../core/message.ts';
-import type {Danger, Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import type {ProbeId} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {Danger, Plan, PlanResult, Stage, Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {ProbeId} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {type BootstrapCase, bootstrapCase} from '../../engine/cluster/galera-bootstrap/bootstrap-case.ts';
+import {decideBootstrap} from '../../engine/cluster/galera-bootstrap/decide.ts';
+import type {BootstrapDecision} from '../../engine/cluster/galera-bootstrap/decision.ts';
+import {poweredOffNotes} from '../../engine/cluster/galera-bootstrap/findings.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {ActionContext} from '../action.ts';
 import {bootstrapLoss, pcBootstrapLoss} from './bootstrap-loss.ts';
 import {bootstrapStages, bootstrapSteps, joinSteps} from './bootstrap-steps.ts';

@@ -1,9 +1,9 @@
 // Tells the operator which commits a bootstrap may lose.
 
-import type {BootstrapDecision} from '../../cluster/galera-bootstrap/decision.ts';
-import type {Text} from '../../core/message.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {BootstrapDecision} from '../../engine/cluster/galera-bootstrap/decision.ts';
 
 export function pcBootstrapLoss({seqno, without}: Extract<BootstrapDecision, {kind: 'pc-bootstrap'}>): Text {
   return lossOf(seqno, without, t('Nothing. Every node was read, and none can be ahead of this component.'));

@@ -1,17 +1,17 @@
 // Steps that bootstrap Galera after all nodes have stopped, and that join the other nodes. The other nodes are stopped
 // and masked before anything changes on the bootstrap node (docs/development/services.md#galera-bootstrap-steps).
 
-import type {BootstrapCase} from '../../cluster/galera-bootstrap/bootstrap-case.ts';
-import type {BootstrapDecision} from '../../cluster/galera-bootstrap/decision.ts';
-import {reportedStateUuid} from '../../cluster/galera-bootstrap/evidence.ts';
-import {addressMembers} from '../../cluster/mariadb.ts';
-import {controllersWith} from '../../config/hosts.ts';
-import {replicationAddress} from '../../config/networks.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {GaleraFacts} from '../../core/facts/galera.ts';
-import type {Stage, Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {GaleraFacts} from '../../base/core/facts/galera.ts';
+import type {Stage, Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {BootstrapCase} from '../../engine/cluster/galera-bootstrap/bootstrap-case.ts';
+import type {BootstrapDecision} from '../../engine/cluster/galera-bootstrap/decision.ts';
+import {reportedStateUuid} from '../../engine/cluster/galera-bootstrap/evidence.ts';
+import {addressMembers} from '../../engine/cluster/mariadb.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import {replicationAddress} from '../../engine/config/networks.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {check, checkOn, step} from '../step.ts';
 import {
   backUpStateFilesStep,

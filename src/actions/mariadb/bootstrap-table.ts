@@ -1,12 +1,12 @@
 // The evidence table of a Galera recovery. It has one row per database node, so that the operator can check the choice.
 
-import type {BootstrapCase} from '../../cluster/galera-bootstrap/bootstrap-case.ts';
-import {isUp, reportedStateUuid, type SeenNode, shortUuid} from '../../cluster/galera-bootstrap/evidence.ts';
-import {hasSafeToBootstrapFlag} from '../../cluster/galera-bootstrap/position.ts';
-import type {Text} from '../../core/message.ts';
-import type {EvidenceTable} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {EvidenceTable} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {BootstrapCase} from '../../engine/cluster/galera-bootstrap/bootstrap-case.ts';
+import {isUp, reportedStateUuid, type SeenNode, shortUuid} from '../../engine/cluster/galera-bootstrap/evidence.ts';
+import {hasSafeToBootstrapFlag} from '../../engine/cluster/galera-bootstrap/position.ts';
 
 /** Columns: node, server state, state UUID, seqno, safe_to_bootstrap, recovered position, and whether it was read. */
 export function bootstrapTable(bootstrap: BootstrapCase, chosen?: HostName): EvidenceTable {

@@ -1,13 +1,13 @@
 // The plan of `compare-galera` (docs/database-recovery.md#servers-with-different-data).
 
-import {galeraEvidence} from '../../cluster/galera-bootstrap/evidence.ts';
-import {galeraFinding} from '../../cluster/galera-bootstrap/findings.ts';
-import {comparingHost, serversNotSynced} from '../../cluster/galera-comparison.ts';
-import {script} from '../../core/argv.ts';
-import {comparisonCommand} from '../../core/galera-comparison.ts';
-import type {PlanResult} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import {script} from '../../base/core/argv.ts';
+import {comparisonCommand} from '../../base/core/galera-comparison.ts';
+import type {PlanResult} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import {galeraEvidence} from '../../engine/cluster/galera-bootstrap/evidence.ts';
+import {galeraFinding} from '../../engine/cluster/galera-bootstrap/findings.ts';
+import {comparingHost, serversNotSynced} from '../../engine/cluster/galera-comparison.ts';
 import type {ActionContext} from '../action.ts';
 import {verifyCommand} from '../command-operations.ts';
 import {type PlanFragment, stageFragment} from '../plan-fragment.ts';

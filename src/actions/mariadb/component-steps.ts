@@ -2,11 +2,11 @@
 // pc.bootstrap (docs/development/services.md#galera-without-a-primary), or all nodes start together and pc.recovery
 // restores the saved one (row B10).
 
-import type {BootstrapDecision} from '../../cluster/galera-bootstrap/decision.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Stage, Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Stage, Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {BootstrapDecision} from '../../engine/cluster/galera-bootstrap/decision.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {shellProgram} from '../command-operations.ts';
 import {check, checkOn, step} from '../step.ts';
 import {joinStep, verifyReplicationSteps} from './bootstrap-steps.ts';

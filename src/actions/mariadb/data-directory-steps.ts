@@ -1,12 +1,12 @@
 // Steps that change the data directory of a stopped server: back up or edit grastate.dat, or move the data aside.
 
 import {programText} from '../../assets.ts';
-import {shortUuid} from '../../cluster/galera-bootstrap/evidence.ts';
-import {zeroUuid} from '../../cluster/mariadb.ts';
-import type {Operation} from '../../core/operation.ts';
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Operation} from '../../base/core/operation.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import {shortUuid} from '../../engine/cluster/galera-bootstrap/evidence.ts';
+import {zeroUuid} from '../../engine/cluster/mariadb.ts';
 import {check, step} from '../step.ts';
 
 /** The backups document the recovery and allow a manual rollback. The ten newest are kept. */

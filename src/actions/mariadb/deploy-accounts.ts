@@ -1,12 +1,12 @@
 // Steps that create the databases and accounts. Each account gets only the privileges that it needs, and passwords are
 // sent as hashes.
 
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Step} from '../../core/plan.ts';
-import type {Content, SecretRef} from '../../core/secret.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {Content, SecretRef} from '../../base/core/secret.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {textWithSecrets} from '../render.ts';
 import {authPassword, databasePassword, monitorPassword, slurmDatabasePassword} from '../secret-refs.ts';
 import {step} from '../step.ts';

@@ -1,15 +1,15 @@
 // Installs the Galera arbitrator (garbd), which votes but holds no data. It runs on a controller without a database
 // when the number of database nodes is even.
 
-import {galeraName} from '../../cluster/galera-name.ts';
-import {arbitratorOf, galeraSize} from '../../cluster/mariadb.ts';
-import {controllersWith} from '../../config/hosts.ts';
-import {replicationAddress} from '../../config/networks.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {galeraName} from '../../engine/cluster/galera-name.ts';
+import {arbitratorOf, galeraSize} from '../../engine/cluster/mariadb.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import {replicationAddress} from '../../engine/config/networks.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {exitsZero} from '../command-operations.ts';
 import {packageStep} from '../package-step.ts';
 import {distributionOn} from '../platform.ts';

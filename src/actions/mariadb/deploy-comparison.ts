@@ -1,17 +1,17 @@
 // Installs the nightly comparison of the Galera servers' tables, or turns it off.
 
-import {comparingHost} from '../../cluster/galera-comparison.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
 import {
   comparisonCommand,
   comparisonExitCodes,
   comparisonTimerFile,
   comparisonUnit,
   defaultCompareAt,
-} from '../../core/galera-comparison.ts';
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+} from '../../base/core/galera-comparison.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import {comparingHost} from '../../engine/cluster/galera-comparison.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {filesStep, type RootFile} from '../file-steps.ts';
 import {render} from '../render.ts';
 import {step} from '../step.ts';

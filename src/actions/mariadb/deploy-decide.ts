@@ -1,8 +1,12 @@
 // Decides how phase 2 starts Galera. Phase 2 handles only the safe rows of the decision table in
-// src/cluster/galera-bootstrap, and refers the operator to `bootstrap-galera` for the others.
+// src/engine/cluster/galera-bootstrap, and refers the operator to `bootstrap-galera` for the others.
 
-import {type BootstrapCase, bootstrapCaseFromEvidence} from '../../cluster/galera-bootstrap/bootstrap-case.ts';
-import {plainStart} from '../../cluster/galera-bootstrap/decide.ts';
+import type {Finding, FindingCode, FindingParams} from '../../base/core/finding.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import {type BootstrapCase, bootstrapCaseFromEvidence} from '../../engine/cluster/galera-bootstrap/bootstrap-case.ts';
+import {plainStart} from '../../engine/cluster/galera-bootstrap/decide.ts';
 import {
   type GaleraEvidence,
   holdsForeignData,
@@ -12,16 +16,12 @@ import {
   isUp,
   reportedStateUuid,
   stateOf,
-} from '../../cluster/galera-bootstrap/evidence.ts';
-import {galeraFinding} from '../../cluster/galera-bootstrap/findings.ts';
-import {joinBlockers} from '../../cluster/galera-bootstrap/join-blockers.ts';
-import {isJoining, outsideReason, rejoinCommand} from '../../cluster/galera-bootstrap/outside-primary.ts';
-import {hasSafeToBootstrapFlag} from '../../cluster/galera-bootstrap/position.ts';
-import {recoveryCommand} from '../../cluster/galera-bootstrap/recovery-command.ts';
-import type {Finding, FindingCode, FindingParams} from '../../core/finding.ts';
-import type {Text} from '../../core/message.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+} from '../../engine/cluster/galera-bootstrap/evidence.ts';
+import {galeraFinding} from '../../engine/cluster/galera-bootstrap/findings.ts';
+import {joinBlockers} from '../../engine/cluster/galera-bootstrap/join-blockers.ts';
+import {isJoining, outsideReason, rejoinCommand} from '../../engine/cluster/galera-bootstrap/outside-primary.ts';
+import {hasSafeToBootstrapFlag} from '../../engine/cluster/galera-bootstrap/position.ts';
+import {recoveryCommand} from '../../engine/cluster/galera-bootstrap/recovery-command.ts';
 import {splitBrainBlockers} from './split-brain.ts';
 
 /**

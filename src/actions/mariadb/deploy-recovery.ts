@@ -1,10 +1,6 @@
 // Installs the automatic recovery of Galera, or turns it off (docs/database-recovery.md).
 
-import {controllersWith} from '../../config/hosts.ts';
-import {replicationAddress} from '../../config/networks.ts';
-import {publicConfigText} from '../../config/public-config.ts';
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import {executablePath} from '../../core/executable-path.ts';
+import {executablePath} from '../../base/core/executable-path.ts';
 import {
   galeraNice,
   heldFile,
@@ -14,10 +10,14 @@ import {
   recoverySettingsDirectory,
   recoveryStateDirectory,
   runInProgressFile,
-} from '../../core/galera-recovery.ts';
-import type {Stage, Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+} from '../../base/core/galera-recovery.ts';
+import type {Stage, Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import {replicationAddress} from '../../engine/config/networks.ts';
+import {publicConfigText} from '../../engine/config/public-config.ts';
+import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {directoryStep, filesStep, type RootFile} from '../file-steps.ts';
 import {programStep} from '../program-step.ts';
 import {render} from '../render.ts';

@@ -1,10 +1,10 @@
 // Steps that write Galera's provider options and the settings of its state transfers.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {galeraTlsDirectory, replicationSettingsFile} from '../../core/written-files.ts';
-import {t} from '../../text/phrases.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {galeraTlsDirectory, replicationSettingsFile} from '../../base/core/written-files.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {shellProgram, verifyCommand} from '../command-operations.ts';
 import {writeStep} from '../file-steps.ts';
 import {render} from '../render.ts';

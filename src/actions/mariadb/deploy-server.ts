@@ -1,16 +1,16 @@
 // Steps that install and configure MariaDB on a database controller, before any server starts.
 
-import {type GaleraEvidence, isStandalone, isUp} from '../../cluster/galera-bootstrap/evidence.ts';
-import {galeraName} from '../../cluster/galera-name.ts';
-import {controllersWith} from '../../config/hosts.ts';
-import {replicationAddress} from '../../config/networks.ts';
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import {candidateDirectory, galeraNice, heldFile} from '../../core/galera-recovery.ts';
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {mariadbDefaultsFile, serverSettingsFile} from '../../core/written-files.ts';
-import {t} from '../../text/phrases.ts';
+import {candidateDirectory, galeraNice, heldFile} from '../../base/core/galera-recovery.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {mariadbDefaultsFile, serverSettingsFile} from '../../base/core/written-files.ts';
+import {t} from '../../base/text/phrases.ts';
+import {type GaleraEvidence, isStandalone, isUp} from '../../engine/cluster/galera-bootstrap/evidence.ts';
+import {galeraName} from '../../engine/cluster/galera-name.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import {replicationAddress} from '../../engine/config/networks.ts';
+import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {idempotentProgram, shellProgram} from '../command-operations.ts';
 import {packageStep} from '../package-step.ts';
 import {allHostsSupport, distributionOn, surveyOf} from '../platform.ts';

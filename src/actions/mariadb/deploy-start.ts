@@ -1,15 +1,15 @@
 // The steps of phase 2 that start servers: bootstrap the first node, join the others, and restart those whose settings
 // changed. Only one node starts at a time, and it must be Synced before the next one starts.
 
-import {galeraSize} from '../../cluster/mariadb.ts';
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {script} from '../../core/argv.ts';
-import type {Check} from '../../core/check.ts';
-import type {Operation} from '../../core/operation.ts';
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import {script} from '../../base/core/argv.ts';
+import type {Check} from '../../base/core/check.ts';
+import type {Operation} from '../../base/core/operation.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import {galeraSize} from '../../engine/cluster/mariadb.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {exitsZero} from '../command-operations.ts';
 import {check, checkOn, step} from '../step.ts';
 import type {GaleraDecision} from './deploy-decide.ts';

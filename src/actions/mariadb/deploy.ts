@@ -1,17 +1,17 @@
 // Phase 2: deploys Galera on every database controller. The observed state decides between a first bootstrap, a cold
 // start and a join.
 
-import {galeraEvidence} from '../../cluster/galera-bootstrap/evidence.ts';
-import {galeraName} from '../../cluster/galera-name.ts';
-import {arbitratorOf, galeraSize} from '../../cluster/mariadb.ts';
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
-import type {Stage} from '../../core/plan.ts';
-import {type HostName, serviceTable} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {isReservedDatabaseUser} from '../../core/unusable-values.ts';
-import {t} from '../../text/phrases.ts';
+import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../base/core/finding.ts';
+import type {Stage} from '../../base/core/plan.ts';
+import {type HostName, serviceTable} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {isReservedDatabaseUser} from '../../base/core/unusable-values.ts';
+import {t} from '../../base/text/phrases.ts';
+import {galeraEvidence} from '../../engine/cluster/galera-bootstrap/evidence.ts';
+import {galeraName} from '../../engine/cluster/galera-name.ts';
+import {arbitratorOf, galeraSize} from '../../engine/cluster/mariadb.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {archiveSetup} from '../archive/deploy.ts';
 import {hostnames} from '../hostnames.ts';
 import type {Phase, PhasePart} from '../phase.ts';

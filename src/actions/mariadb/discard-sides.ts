@@ -1,11 +1,11 @@
 // Moves the data of some Galera servers aside, and lets them rejoin the kept servers by SST.
 
-import {isPrimary, type SeenNode} from '../../cluster/galera-bootstrap/evidence.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Check} from '../../core/check.ts';
-import type {Plan} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Check} from '../../base/core/check.ts';
+import type {Plan} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import {isPrimary, type SeenNode} from '../../engine/cluster/galera-bootstrap/evidence.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {type HostStep, inSequence, stageFragment, unassignedStage} from '../plan-fragment.ts';
 import {check, checkOn} from '../step.ts';
 import {joinStep} from './bootstrap-steps.ts';

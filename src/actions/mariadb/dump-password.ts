@@ -1,11 +1,11 @@
 // The password that encrypts the settings and secrets in a database dump.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {Step} from '../../core/plan.ts';
-import type {SecretRef} from '../../core/secret.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {SecretRef} from '../../base/core/secret.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {filesStep, type RootFile} from '../file-steps.ts';
 import {packageStep} from '../package-step.ts';
 import {databasePassword} from '../secret-refs.ts';

@@ -1,9 +1,9 @@
 // Makes every stop of a server by the automatic recovery leave its mark in the same command. A server that was started
 // or rebooted after an earlier mark would otherwise count as stopped on purpose, which only an operator can undo.
 
-import {heldFile} from '../../core/galera-recovery.ts';
-import type {ExecOperation, Operation} from '../../core/operation.ts';
-import type {Step} from '../../core/plan.ts';
+import {heldFile} from '../../base/core/galera-recovery.ts';
+import type {ExecOperation, Operation} from '../../base/core/operation.ts';
+import type {Step} from '../../base/core/plan.ts';
 import {neverSkip, shellProgram} from '../command-operations.ts';
 import {withdrawStage} from './component-steps.ts';
 import {isStoppedAlready, mariadbUnit} from './server.ts';

@@ -1,8 +1,8 @@
 // The step that kills a server which has stopped applying changes (docs/database-recovery.md#restart-a-stalled-server).
 
-import type {Stage, Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Stage, Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
 import {shellProgram} from '../command-operations.ts';
 import {check, step} from '../step.ts';
 import {isStoppedAlready} from './server.ts';

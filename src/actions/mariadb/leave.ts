@@ -1,14 +1,14 @@
 // Takes one controller out of Galera for maintenance, predicts the effect of that, and lets it rejoin.
 
-import {type GaleraEvidence, galeraEvidence, isPrimary, isUp} from '../../cluster/galera-bootstrap/evidence.ts';
-import {galeraFinding} from '../../cluster/galera-bootstrap/findings.ts';
-import {acceptsQueries, componentTolerance, galeraSize, isArbitrator} from '../../cluster/mariadb.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {Step} from '../../core/plan.ts';
-import {type HostName, majorityOf} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {Step} from '../../base/core/plan.ts';
+import {type HostName, majorityOf} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {type GaleraEvidence, galeraEvidence, isPrimary, isUp} from '../../engine/cluster/galera-bootstrap/evidence.ts';
+import {galeraFinding} from '../../engine/cluster/galera-bootstrap/findings.ts';
+import {acceptsQueries, componentTolerance, galeraSize, isArbitrator} from '../../engine/cluster/mariadb.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {Drain, DrainKind, MakeFinding} from '../drain.ts';
 import {check, checkOn, step} from '../step.ts';
 import {stopAndMaskUnitStep, unmaskAndStartUnitStep} from '../unit-steps.ts';

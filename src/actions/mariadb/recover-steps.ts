@@ -1,11 +1,11 @@
 // Steps that collect evidence for a Galera recovery: recover the seqno of stopped nodes, or wait for running ones.
 
 import {programText} from '../../assets.ts';
-import {startWindowSeconds} from '../../cluster/galera-bootstrap/starting.ts';
-import {galeraNice} from '../../core/galera-recovery.ts';
-import type {Stage, Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import {galeraNice} from '../../base/core/galera-recovery.ts';
+import type {Stage, Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import {startWindowSeconds} from '../../engine/cluster/galera-bootstrap/starting.ts';
 import {shellProgram} from '../command-operations.ts';
 import {cpuPrioritySettings} from '../cpu-priority.ts';
 import {check, step} from '../step.ts';

@@ -1,14 +1,14 @@
 // The plan of `resolve-split-brain` for servers that form one cluster, but have different tables.
 
-import type {BootstrapCase} from '../../cluster/galera-bootstrap/bootstrap-case.ts';
-import {isPrimary, isSynced, reportedStateUuid} from '../../cluster/galera-bootstrap/evidence.ts';
-import {galeraFinding} from '../../cluster/galera-bootstrap/findings.ts';
-import type {Finding} from '../../core/finding.ts';
-import {type GaleraComparison, sidesText, type TableCopy} from '../../core/galera-comparison.ts';
-import type {Text} from '../../core/message.ts';
-import type {EvidenceTable, PlanResult} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import {type GaleraComparison, sidesText, type TableCopy} from '../../base/core/galera-comparison.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {EvidenceTable, PlanResult} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {BootstrapCase} from '../../engine/cluster/galera-bootstrap/bootstrap-case.ts';
+import {isPrimary, isSynced, reportedStateUuid} from '../../engine/cluster/galera-bootstrap/evidence.ts';
+import {galeraFinding} from '../../engine/cluster/galera-bootstrap/findings.ts';
 import type {ActionContext} from '../action.ts';
 import {inSequence} from '../plan-fragment.ts';
 import {compareTables} from './compare-galera.ts';

@@ -1,17 +1,23 @@
 // The plan of `resolve-split-brain`, which never runs automatically (docs/development/services.md#split-brain). The
 // operator names the side to keep. The data of the other sides is moved aside, and their nodes rejoin by SST.
 
-import {type BootstrapCase, bootstrapCase} from '../../cluster/galera-bootstrap/bootstrap-case.ts';
-import {isPrimary, isUp, reportedStateUuid, type SeenNode, shortUuid} from '../../cluster/galera-bootstrap/evidence.ts';
-import {galeraFinding, overridable, poweredOffNotes} from '../../cluster/galera-bootstrap/findings.ts';
-import {positionOf} from '../../cluster/galera-bootstrap/position.ts';
-import {describeSides, primarySides, type Side} from '../../cluster/galera-bootstrap/sides.ts';
-import {comparingHost, lastComparison} from '../../cluster/galera-comparison.ts';
-import {highestSeqno} from '../../cluster/galera-seqno.ts';
-import {applyOverrides, type Finding} from '../../core/finding.ts';
-import type {EvidenceTable, PlanResult} from '../../core/plan.ts';
-import type {ProbeId} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import {applyOverrides, type Finding} from '../../base/core/finding.ts';
+import type {EvidenceTable, PlanResult} from '../../base/core/plan.ts';
+import type {ProbeId} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {type BootstrapCase, bootstrapCase} from '../../engine/cluster/galera-bootstrap/bootstrap-case.ts';
+import {
+  isPrimary,
+  isUp,
+  reportedStateUuid,
+  type SeenNode,
+  shortUuid,
+} from '../../engine/cluster/galera-bootstrap/evidence.ts';
+import {galeraFinding, overridable, poweredOffNotes} from '../../engine/cluster/galera-bootstrap/findings.ts';
+import {positionOf} from '../../engine/cluster/galera-bootstrap/position.ts';
+import {describeSides, primarySides, type Side} from '../../engine/cluster/galera-bootstrap/sides.ts';
+import {comparingHost, lastComparison} from '../../engine/cluster/galera-comparison.ts';
+import {highestSeqno} from '../../engine/cluster/galera-seqno.ts';
 import type {ActionContext} from '../action.ts';
 import {discardSidesPlan} from './discard-sides.ts';
 import {planResolveDifferences} from './resolve-differences.ts';

@@ -1,15 +1,15 @@
 // The plan of `restart-galera`: a rolling restart. The whole cluster must be Synced before each node stops
 // (docs/development/services.md#galera-restart).
 
-import {galeraEvidence, isPrimary, isSynced} from '../../cluster/galera-bootstrap/evidence.ts';
-import {galeraSize} from '../../cluster/mariadb.ts';
-import type {Finding} from '../../core/finding.ts';
-import {applyOverrides} from '../../core/finding.ts';
-import type {Text} from '../../core/message.ts';
-import type {PlanResult, Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import type {ProbeId} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import {applyOverrides} from '../../base/core/finding.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {PlanResult, Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {ProbeId} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {galeraEvidence, isPrimary, isSynced} from '../../engine/cluster/galera-bootstrap/evidence.ts';
+import {galeraSize} from '../../engine/cluster/mariadb.ts';
 import type {ActionContext} from '../action.ts';
 import {vipView} from '../keepalived/candidates.ts';
 import {check, checkOn, step} from '../step.ts';

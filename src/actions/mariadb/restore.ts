@@ -1,14 +1,14 @@
 // The plan of `restore`: loads a backup into the running Galera cluster, after backing up the current data.
 
-import {galeraEvidence} from '../../cluster/galera-bootstrap/evidence.ts';
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Finding, FindingCode, FindingParams} from '../../core/finding.ts';
-import type {EvidenceTable, PlanResult, Stage, Step} from '../../core/plan.ts';
-import {readingValue} from '../../core/reading.ts';
-import {type HostName, isRunning} from '../../core/service.ts';
-import {type ProbeId, readingOf, type Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Finding, FindingCode, FindingParams} from '../../base/core/finding.ts';
+import type {EvidenceTable, PlanResult, Stage, Step} from '../../base/core/plan.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import {type HostName, isRunning} from '../../base/core/service.ts';
+import {type ProbeId, readingOf, type Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {galeraEvidence} from '../../engine/cluster/galera-bootstrap/evidence.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {ActionContext} from '../action.ts';
 import {neverSkip} from '../command-operations.ts';
 import {slurmPaths} from '../slurm/paths.ts';

@@ -1,14 +1,14 @@
 // Names and checks that all Galera plans share.
 
-import {galeraFinding} from '../../cluster/galera-bootstrap/findings.ts';
-import {arbitratorOf} from '../../cluster/mariadb.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Argv} from '../../core/argv.ts';
-import type {Check} from '../../core/check.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {ExecOperation} from '../../core/operation.ts';
-import type {HostName} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
+import type {Argv} from '../../base/core/argv.ts';
+import type {Check} from '../../base/core/check.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {ExecOperation} from '../../base/core/operation.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {galeraFinding} from '../../engine/cluster/galera-bootstrap/findings.ts';
+import {arbitratorOf} from '../../engine/cluster/mariadb.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {check, checkOn} from '../step.ts';
 
 /**

@@ -1,9 +1,9 @@
 // The refusal of an operation that treats the Galera servers as one cluster while they form several.
 
-import type {GaleraEvidence} from '../../cluster/galera-bootstrap/evidence.ts';
-import {galeraFinding} from '../../cluster/galera-bootstrap/findings.ts';
-import {describeSides, primarySides} from '../../cluster/galera-bootstrap/sides.ts';
-import type {Finding} from '../../core/finding.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {GaleraEvidence} from '../../engine/cluster/galera-bootstrap/evidence.ts';
+import {galeraFinding} from '../../engine/cluster/galera-bootstrap/findings.ts';
+import {describeSides, primarySides} from '../../engine/cluster/galera-bootstrap/sides.ts';
 
 /**
  * Every server of a split-brain is Primary and Synced, so the checks of a run do not notice it. A write would reach

@@ -1,7 +1,7 @@
 // Starts Galera's arbitrator for `start --degraded`.
 
-import {arbitratorOf, galeraView} from '../../cluster/mariadb.ts';
-import {t} from '../../text/phrases.ts';
+import {t} from '../../base/text/phrases.ts';
+import {arbitratorOf, galeraView} from '../../engine/cluster/mariadb.ts';
 import {noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {type StartContext, startUnit} from '../start-part.ts';
 

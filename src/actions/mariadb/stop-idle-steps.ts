@@ -1,9 +1,9 @@
 // Steps that stop servers which run without a Primary component, so that the next decision can rely on their disks.
 
 import {programText} from '../../assets.ts';
-import type {Stage, Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Stage, Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
 import {check, step} from '../step.ts';
 import {recordViewTriedStep} from './component-steps.ts';
 import {isStoppedAlready, mariadbUnit} from './server.ts';

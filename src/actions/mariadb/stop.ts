@@ -1,12 +1,12 @@
 // Galera's share of `stop`: stops the nodes one at a time and records which one stopped last.
 
-import {type GaleraEvidence, galeraEvidence, isPrimary, isUp} from '../../cluster/galera-bootstrap/evidence.ts';
-import {arbitratorOf} from '../../cluster/mariadb.ts';
-import type {Finding} from '../../core/finding.ts';
-import {heldFile} from '../../core/galera-recovery.ts';
-import type {Stage, Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import {heldFile} from '../../base/core/galera-recovery.ts';
+import type {Stage, Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import {type GaleraEvidence, galeraEvidence, isPrimary, isUp} from '../../engine/cluster/galera-bootstrap/evidence.ts';
+import {arbitratorOf} from '../../engine/cluster/mariadb.ts';
 import type {ActionContext} from '../action.ts';
 import {idempotentProgram} from '../command-operations.ts';
 import {check, checkOn, step} from '../step.ts';

@@ -4,7 +4,7 @@
 // each part has its own limit:
 //
 // 1. The state transfer, during which `systemctl start mariadb` blocks. The Runner waits for up to 24 hours:
-//    `stateTransferTimeoutMs` in src/core/state-transfer.ts. Change that constant to allow a longer transfer.
+//    `stateTransferTimeoutMs` in src/base/core/state-transfer.ts. Change that constant to allow a longer transfer.
 // 2. The wait for the Synced state after the unit has started: `joinerSyncTimeoutMs` below.
 //
 // systemd does not limit a running transfer. The packaged mariadb.service has a start timeout of 900 s, which we do not
@@ -13,7 +13,7 @@
 
 /**
  * How long a joiner may take to reach Synced after its unit has started. This does NOT limit the state transfer, whose
- * limit is `stateTransferTimeoutMs` (24 hours) in src/core/state-transfer.ts.
+ * limit is `stateTransferTimeoutMs` (24 hours) in src/base/core/state-transfer.ts.
  */
 export const joinerSyncTimeoutMs = 900_000;
 

@@ -1,16 +1,16 @@
 // The certificates and options with which Galera's members authenticate each other (docs/database-tls.md).
 
-import {type GaleraEvidence, isPrimary} from '../../cluster/galera-bootstrap/evidence.ts';
-import {galeraFinding} from '../../cluster/galera-bootstrap/findings.ts';
-import {lacksOptionalTls, runningTlsMode} from '../../cluster/galera-tls.ts';
-import {replicationAddress} from '../../config/networks.ts';
-import type {ControllerConfig} from '../../config/schema.ts';
-import type {GaleraTlsMode} from '../../core/facts/galera.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {Step} from '../../core/plan.ts';
-import {generatedSecretPath} from '../../core/secret.ts';
-import {galeraTlsDirectory} from '../../core/written-files.ts';
-import {t} from '../../text/phrases.ts';
+import type {GaleraTlsMode} from '../../base/core/facts/galera.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {Step} from '../../base/core/plan.ts';
+import {generatedSecretPath} from '../../base/core/secret.ts';
+import {galeraTlsDirectory} from '../../base/core/written-files.ts';
+import {t} from '../../base/text/phrases.ts';
+import {type GaleraEvidence, isPrimary} from '../../engine/cluster/galera-bootstrap/evidence.ts';
+import {galeraFinding} from '../../engine/cluster/galera-bootstrap/findings.ts';
+import {lacksOptionalTls, runningTlsMode} from '../../engine/cluster/galera-tls.ts';
+import {replicationAddress} from '../../engine/config/networks.ts';
+import type {ControllerConfig} from '../../engine/config/schema.ts';
 import {directoryStep, filesStep} from '../file-steps.ts';
 import {type HostCertificate, issueHostCertificate} from '../issue-certificate.ts';
 import {galeraCa} from '../secret-refs.ts';

@@ -1,9 +1,9 @@
 // The stages that check the newest local backup of each controller: whether it is complete, and whether it restores.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Text} from '../../core/message.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {verifyCommand} from '../command-operations.ts';
 import {inSequence, noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {installBackupScript} from './backup.ts';

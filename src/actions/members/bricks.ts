@@ -1,9 +1,9 @@
 // Sorts the bricks of the volume by what a change of controllers does to them, and decides whether that is safe.
 
-import type {Finding} from '../../core/finding.ts';
-import {type HostName, majorityOf} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import {type HostName, majorityOf} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
 import {criticalFinding} from '../common-findings.ts';
 import type {Volume} from '../glusterfs/volume.ts';
 import {brickOwners} from '../glusterfs/volume-shape.ts';

@@ -1,10 +1,10 @@
 // The input of the `node` action, and the facts that its stages derive from it.
 
-import {isController, withoutHosts} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {ActionInput} from '../../core/action-form.ts';
-import {type HostName, majorityOf} from '../../core/service.ts';
-import {expandHostlist} from '../../core/slurm-hostlist.ts';
+import type {ActionInput} from '../../base/core/action-form.ts';
+import {type HostName, majorityOf} from '../../base/core/service.ts';
+import {expandHostlist} from '../../base/core/slurm-hostlist.ts';
+import {isController, withoutHosts} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {ActionContext} from '../action.ts';
 import {hostnames} from '../hostnames.ts';
 

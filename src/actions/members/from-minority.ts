@@ -1,18 +1,18 @@
 // The parts of `node replace` that let Redis and Slurm continue from a minority, after half or more of their hosts were
 // reinstalled. volume.ts does the same for GlusterFS.
 
-import {isReplica} from '../../cluster/redis.ts';
-import {slurmView} from '../../cluster/slurm.ts';
-import {generationsOnDisks} from '../../cluster/slurm-lease.ts';
-import {leaseVoters} from '../../config/hosts.ts';
-import {script} from '../../core/argv.ts';
-import {timeText} from '../../core/facts/slurm-lease.ts';
-import type {Finding} from '../../core/finding.ts';
-import {readingValue} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
-import {leasePaths, leaseUnits} from '../../core/slurm-lease.ts';
-import {readingOf} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import {script} from '../../base/core/argv.ts';
+import {timeText} from '../../base/core/facts/slurm-lease.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {leasePaths, leaseUnits} from '../../base/core/slurm-lease.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {isReplica} from '../../engine/cluster/redis.ts';
+import {slurmView} from '../../engine/cluster/slurm.ts';
+import {generationsOnDisks} from '../../engine/cluster/slurm-lease.ts';
+import {leaseVoters} from '../../engine/config/hosts.ts';
 import {exitsZero} from '../command-operations.ts';
 import {criticalFinding} from '../common-findings.ts';
 import {hostnames} from '../hostnames.ts';

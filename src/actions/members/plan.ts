@@ -9,11 +9,11 @@
 //   volume.ts                the added stages for GlusterFS
 //   from-minority.ts         the added stages for Redis and Slurm if half or more of the controllers were lost
 
-import {applyOverrides, type Finding} from '../../core/finding.ts';
-import type {Text} from '../../core/message.ts';
-import type {Plan, PlanResult} from '../../core/plan.ts';
-import {compressHostlist} from '../../core/slurm-hostlist.ts';
-import {t} from '../../text/phrases.ts';
+import {applyOverrides, type Finding} from '../../base/core/finding.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {Plan, PlanResult} from '../../base/core/plan.ts';
+import {compressHostlist} from '../../base/core/slurm-hostlist.ts';
+import {t} from '../../base/text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {criticalFinding} from '../common-findings.ts';
 import {extendSetup} from '../extension-points.ts';

@@ -1,10 +1,10 @@
 // The conditions under which a controller must not be added, replaced or removed.
 
-import {galeraEvidence, isPrimary} from '../../cluster/galera-bootstrap/evidence.ts';
-import {arbitratorOf} from '../../cluster/mariadb.ts';
-import {controllerNamed, controllersWith} from '../../config/hosts.ts';
-import type {Finding} from '../../core/finding.ts';
-import {readingValue} from '../../core/reading.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import {galeraEvidence, isPrimary} from '../../engine/cluster/galera-bootstrap/evidence.ts';
+import {arbitratorOf} from '../../engine/cluster/mariadb.ts';
+import {controllerNamed, controllersWith} from '../../engine/config/hosts.ts';
 import {criticalFinding} from '../common-findings.ts';
 import {surveyOf} from '../platform.ts';
 import {agreedMaster, redisNodes} from '../redis/masters.ts';

@@ -1,19 +1,19 @@
 // The stages that `node` adds to the plan of `setup`, except those for GlusterFS (volume.ts). plan.ts gives their
 // order.
 
-import {galeraEvidence, isPrimary} from '../../cluster/galera-bootstrap/evidence.ts';
-import {arbitratorOf, galeraSize} from '../../cluster/mariadb.ts';
-import {accountingHosts, controllerNamed, controllersWith, slurmNodes} from '../../config/hosts.ts';
-import type {Text} from '../../core/message.ts';
-import type {Operation} from '../../core/operation.ts';
-import type {PlanResult, Step} from '../../core/plan.ts';
-import {readingValue} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
-import {isRunning} from '../../core/service.ts';
-import {compressHostlist} from '../../core/slurm-hostlist.ts';
-import {readingOf} from '../../core/snapshot.ts';
-import {serverSettingsFile} from '../../core/written-files.ts';
-import {t} from '../../text/phrases.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {Operation} from '../../base/core/operation.ts';
+import type {PlanResult, Step} from '../../base/core/plan.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {isRunning} from '../../base/core/service.ts';
+import {compressHostlist} from '../../base/core/slurm-hostlist.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import {serverSettingsFile} from '../../base/core/written-files.ts';
+import {t} from '../../base/text/phrases.ts';
+import {galeraEvidence, isPrimary} from '../../engine/cluster/galera-bootstrap/evidence.ts';
+import {arbitratorOf, galeraSize} from '../../engine/cluster/mariadb.ts';
+import {accountingHosts, controllerNamed, controllersWith, slurmNodes} from '../../engine/config/hosts.ts';
 import {idempotentProgram} from '../command-operations.ts';
 import {hostnames} from '../hostnames.ts';
 import {planMaintenance} from '../maintenance.ts';

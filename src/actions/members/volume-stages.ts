@@ -1,12 +1,12 @@
 // The stages that change the Gluster pool and its bricks. `orderedStages` lists them.
 
-import {controllerNamed, controllersWith, glusterNameOf} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Check} from '../../core/check.ts';
-import type {GlusterFacts} from '../../core/facts/gluster.ts';
-import type {HostName} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Check} from '../../base/core/check.ts';
+import type {GlusterFacts} from '../../base/core/facts/gluster.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllerNamed, controllersWith, glusterNameOf} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {idempotentProgram, runAlways, shellProgram, waitOnly} from '../command-operations.ts';
 import {brickSteps, optionStep} from '../glusterfs/deploy-volume.ts';
 import {compareBricksStep} from '../glusterfs/heal-gluster.ts';

@@ -1,11 +1,11 @@
 // Adapts the Gluster pool and the bricks to a changed list of controllers, while the volume stays online. The files of
 // a removed brick are never deleted.
 
-import {controllerNamed, controllersWith, glusterNameOf, hostNamed} from '../../config/hosts.ts';
-import type {Finding} from '../../core/finding.ts';
-import {readingValue} from '../../core/reading.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {readingOf} from '../../core/snapshot.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import {controllerNamed, controllersWith, glusterNameOf, hostNamed} from '../../engine/config/hosts.ts';
 import {hostsWithoutBrick, newBrickBlockers} from '../glusterfs/brick-disks.ts';
 import {observedVolume} from '../glusterfs/volume.ts';
 import {brickOwners} from '../glusterfs/volume-shape.ts';

@@ -1,9 +1,9 @@
 // Chooses the deployed copies of the configuration that are still current, and reads the hosts in them.
 
-import type {Observed} from '../../cluster/service-hosts.ts';
-import {controllersWith, observersOf} from '../../config/hosts.ts';
-import type {PublicSettings} from '../../core/facts/deployed.ts';
-import type {HostName} from '../../core/service.ts';
+import type {PublicSettings} from '../../base/core/facts/deployed.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {Observed} from '../../engine/cluster/service-hosts.ts';
+import {controllersWith, observersOf} from '../../engine/config/hosts.ts';
 import {deployedControllers} from './deployed.ts';
 import {isRecord} from './setting-differences.ts';
 

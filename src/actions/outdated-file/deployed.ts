@@ -1,10 +1,10 @@
 // Gives planning access to what the controllers of a configuration have deployed.
 
-import type {Observed} from '../../cluster/service-hosts.ts';
-import type {ControllerConfig} from '../../config/schema.ts';
-import type {DeployedFacts} from '../../core/facts/deployed.ts';
-import type {HostName} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
+import type {DeployedFacts} from '../../base/core/facts/deployed.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import type {Observed} from '../../engine/cluster/service-hosts.ts';
+import type {ControllerConfig} from '../../engine/config/schema.ts';
 
 /** `leaving` lists the hosts that `node` removes, which the configuration therefore lacks on purpose. */
 export type Comparison = Observed & {readonly leaving?: readonly HostName[]};

@@ -1,12 +1,12 @@
 // States what the cluster has and the configuration takes away: hosts, settings, values and secrets.
 
-import {publicConfigText, secretValues} from '../../config/public-config.ts';
-import type {PublicSettings} from '../../core/facts/deployed.ts';
-import {joinTexts, type Text, translate} from '../../core/message.ts';
-import type {Plan} from '../../core/plan.ts';
-import {slurmEntities} from '../../core/slurm-conf.ts';
-import {compressHostlist} from '../../core/slurm-hostlist.ts';
-import {t} from '../../text/phrases.ts';
+import type {PublicSettings} from '../../base/core/facts/deployed.ts';
+import {joinTexts, type Text, translate} from '../../base/core/message.ts';
+import type {Plan} from '../../base/core/plan.ts';
+import {slurmEntities} from '../../base/core/slurm-conf.ts';
+import {compressHostlist} from '../../base/core/slurm-hostlist.ts';
+import {t} from '../../base/text/phrases.ts';
+import {publicConfigText, secretValues} from '../../engine/config/public-config.ts';
 import {siteFileText} from '../site-files.ts';
 import {type Comparison, deployedControllers} from './deployed.ts';
 import {deployedSettings} from './deployed-settings.ts';

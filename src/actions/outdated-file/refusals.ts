@@ -1,11 +1,11 @@
 // Refuses a configuration that lacks a host of the cluster, or has other secrets than the cluster uses. It is probably
 // an older copy of the file, and only `node` and `rotate` make these changes safely.
 
-import {allHosts} from '../../config/hosts.ts';
-import {amendFinding, type Finding} from '../../core/finding.ts';
-import type {HostName} from '../../core/service.ts';
-import {shortName} from '../../core/short-name.ts';
-import {compressHostlist} from '../../core/slurm-hostlist.ts';
+import {amendFinding, type Finding} from '../../base/core/finding.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {shortName} from '../../base/core/short-name.ts';
+import {compressHostlist} from '../../base/core/slurm-hostlist.ts';
+import {allHosts} from '../../engine/config/hosts.ts';
 import {criticalFinding} from '../common-findings.ts';
 import {hostnames} from '../hostnames.ts';
 import {type Comparison, deployedControllers} from './deployed.ts';

@@ -1,10 +1,10 @@
 // The places on a controller that show which value of a configurable secret is in use.
 
-import {accountingHosts, observersOf} from '../../config/hosts.ts';
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import {unquoted} from '../../core/config-syntax.ts';
-import {generatedPrefix, type SecretRef} from '../../core/secret.ts';
-import {lastWrittenDirectory} from '../../core/written-files.ts';
+import {unquoted} from '../../base/core/config-syntax.ts';
+import {generatedPrefix, type SecretRef} from '../../base/core/secret.ts';
+import {lastWrittenDirectory} from '../../base/core/written-files.ts';
+import {accountingHosts, observersOf} from '../../engine/config/hosts.ts';
+import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {databaseAccounts} from '../mariadb/deploy-accounts.ts';
 import {firstInstance} from '../redis/instances.ts';
 import {redisPassword, slurmDatabasePassword} from '../secret-refs.ts';

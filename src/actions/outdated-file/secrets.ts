@@ -1,8 +1,8 @@
 // Finds the secrets that the configuration would change, and keeps `setup` from changing one that it cannot compare.
 
-import type {Observed} from '../../cluster/service-hosts.ts';
-import type {Step} from '../../core/plan.ts';
-import {secretsIn} from '../../core/secret.ts';
+import type {Step} from '../../base/core/plan.ts';
+import {secretsIn} from '../../base/core/secret.ts';
+import type {Observed} from '../../engine/cluster/service-hosts.ts';
 import {progressMarkers, rotationMarker} from '../progress-markers.ts';
 import {deployedControllers} from './deployed.ts';
 

@@ -2,8 +2,8 @@
 // every key, including those of other versions.
 
 import {basename} from 'node:path';
-import type {PublicSettings} from '../../core/facts/deployed.ts';
-import {expandHostlist} from '../../core/slurm-hostlist.ts';
+import type {PublicSettings} from '../../base/core/facts/deployed.ts';
+import {expandHostlist} from '../../base/core/slurm-hostlist.ts';
 
 /** An entry of a list is identified by its name, not by its position. */
 export type SettingPath = readonly (string | {readonly entry: string})[];

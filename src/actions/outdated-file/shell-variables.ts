@@ -1,7 +1,7 @@
 // Adds a note to a plan whose configuration has values from the operator's shell instead of those in the file.
 
-import type {Finding} from '../../core/finding.ts';
-import type {PlanResult} from '../../core/plan.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {PlanResult} from '../../base/core/plan.ts';
 
 /** A refusal gets the note only if the shell may be its cause. */
 export function withShellVariableNote(result: PlanResult, variables: readonly string[] = []): PlanResult {

@@ -1,12 +1,12 @@
 // What `power on` and `power off` conclude from the power state of a host.
 
-import type {Finding} from '../../core/finding.ts';
-import type {FindingLevel} from '../../core/level.ts';
-import {type HostPower, hasWrongBmc, respondsToSsh} from '../../core/power.ts';
-import type {HostName} from '../../core/service.ts';
-import {compressHostlist} from '../../core/slurm-hostlist.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {FindingLevel} from '../../base/core/level.ts';
+import {type HostPower, hasWrongBmc, respondsToSsh} from '../../base/core/power.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {compressHostlist} from '../../base/core/slurm-hostlist.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
 
 export function powerOf({power}: Snapshot, host: HostName): HostPower {
   const why = t('it was not queried');

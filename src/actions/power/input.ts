@@ -1,11 +1,11 @@
 // The input of `power`, and the hosts that it selects.
 
-import {allHosts} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {ActionInput} from '../../core/action-form.ts';
-import type {PowerState} from '../../core/power.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {ActionInput} from '../../base/core/action-form.ts';
+import type {PowerState} from '../../base/core/power.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import {allHosts} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {hostnames} from '../hostnames.ts';
 import {inputError, knownHosts} from '../input-validation.ts';
 

@@ -1,12 +1,12 @@
 // Slurm's part in powering nodes off and on: the check for running jobs, and the drain and resume of the nodes.
 
-import {slurmNodes} from '../../config/hosts.ts';
-import type {Argv} from '../../core/argv.ts';
-import type {Finding} from '../../core/finding.ts';
-import {poweredOffReason} from '../../core/power.ts';
-import type {HostName} from '../../core/service.ts';
-import {compressHostlist} from '../../core/slurm-hostlist.ts';
-import {t} from '../../text/phrases.ts';
+import type {Argv} from '../../base/core/argv.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import {poweredOffReason} from '../../base/core/power.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {compressHostlist} from '../../base/core/slurm-hostlist.ts';
+import {t} from '../../base/text/phrases.ts';
+import {slurmNodes} from '../../engine/config/hosts.ts';
 import type {ActionContext} from '../action.ts';
 import {idempotentProgram, shellProgram, waitOnly} from '../command-operations.ts';
 import {hostnames} from '../hostnames.ts';

@@ -1,7 +1,7 @@
 // The planner of `power on` and `power off` (docs/operate/power.md).
 
-import type {ActionInput} from '../../core/action-form.ts';
-import {planningProbes} from '../../core/snapshot.ts';
+import type {ActionInput} from '../../base/core/action-form.ts';
+import {planningProbes} from '../../base/core/snapshot.ts';
 import type {ActionContext} from '../action.ts';
 import {hostnames} from '../hostnames.ts';
 import type {Planner} from '../registry.ts';

@@ -1,18 +1,18 @@
 // Plans `power off`. With `--all`, a first plan shuts down the nodes and stops the services under the cluster lock, and
 // a second one shuts down the controllers.
 
-import {isConfirmedOff} from '../../cluster/powered-off.ts';
-import {presenceFromPeers} from '../../cluster/presence.ts';
-import {slurmView} from '../../cluster/slurm.ts';
-import {applyOverrides, type Finding, sortFindings} from '../../core/finding.ts';
-import type {Text} from '../../core/message.ts';
-import type {Plan, PlanResult} from '../../core/plan.ts';
-import {isPoweredOff} from '../../core/power.ts';
-import {readingValue} from '../../core/reading.ts';
-import {type HostName, isRunning} from '../../core/service.ts';
-import {compressHostlist} from '../../core/slurm-hostlist.ts';
-import {readingOf} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import {applyOverrides, type Finding, sortFindings} from '../../base/core/finding.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {Plan, PlanResult} from '../../base/core/plan.ts';
+import {isPoweredOff} from '../../base/core/power.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import {type HostName, isRunning} from '../../base/core/service.ts';
+import {compressHostlist} from '../../base/core/slurm-hostlist.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {isConfirmedOff} from '../../engine/cluster/powered-off.ts';
+import {presenceFromPeers} from '../../engine/cluster/presence.ts';
+import {slurmView} from '../../engine/cluster/slurm.ts';
 import type {ActionContext} from '../action.ts';
 import {hostnames} from '../hostnames.ts';
 import {inputError} from '../input-validation.ts';

@@ -1,11 +1,11 @@
 // Plans `power on`: switches hosts on through their BMCs, waits for their boot, and resumes the nodes among them.
 
-import type {Finding} from '../../core/finding.ts';
-import type {PlanResult} from '../../core/plan.ts';
-import {respondsToSsh} from '../../core/power.ts';
-import type {HostName} from '../../core/service.ts';
-import {compressHostlist} from '../../core/slurm-hostlist.ts';
-import {t} from '../../text/phrases.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {PlanResult} from '../../base/core/plan.ts';
+import {respondsToSsh} from '../../base/core/power.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {compressHostlist} from '../../base/core/slurm-hostlist.ts';
+import {t} from '../../base/text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {hostnames} from '../hostnames.ts';
 import {inSequence} from '../plan-fragment.ts';

@@ -1,12 +1,12 @@
 // The stages that switch hosts. Each request is followed by a separate stage that waits, so that hundreds of hosts boot
 // or shut down at the same time although only a few requests are sent concurrently.
 
-import type {Check} from '../../core/check.ts';
-import type {Text} from '../../core/message.ts';
-import type {PowerState} from '../../core/power.ts';
-import type {HostName} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Check} from '../../base/core/check.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {PowerState} from '../../base/core/power.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
 import {exitsZero, shellProgram} from '../command-operations.ts';
 import {type HostStep, inSequence, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {check} from '../step.ts';

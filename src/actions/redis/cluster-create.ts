@@ -1,12 +1,12 @@
 // Creates a Redis cluster with individual commands: connect the instances, assign slots, attach replicas. None of these
 // steps can change an instance that already has slots.
 
-import {replicationAddress} from '../../config/networks.ts';
-import type {ControllerConfig} from '../../config/schema.ts';
-import type {RedisArgument} from '../../core/operation.ts';
-import type {Step} from '../../core/plan.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {RedisArgument} from '../../base/core/operation.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {replicationAddress} from '../../engine/config/networks.ts';
+import type {ControllerConfig} from '../../engine/config/schema.ts';
 import {allHostsSupport} from '../platform.ts';
 import {check, step} from '../step.ts';
 

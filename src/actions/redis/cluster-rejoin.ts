@@ -1,13 +1,13 @@
 // Joins the empty instances of a reinstalled controller to a Redis cluster that kept running without them.
 
-import {controllersWith} from '../../config/hosts.ts';
-import {replicationAddress} from '../../config/networks.ts';
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {RedisClusterNodeFacts} from '../../core/facts/redis.ts';
-import type {Step} from '../../core/plan.ts';
-import {readingValue} from '../../core/reading.ts';
-import {readingOf, type Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {RedisClusterNodeFacts} from '../../base/core/facts/redis.ts';
+import type {Step} from '../../base/core/plan.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import {readingOf, type Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import {replicationAddress} from '../../engine/config/networks.ts';
+import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {check, step} from '../step.ts';
 import {meetStep, replicateOperation} from './cluster-create.ts';
 

@@ -1,7 +1,7 @@
 // Chooses the replicas to promote in a Redis cluster, to spread the masters or to move them to or from a controller.
 
-import {type ClusterNode, mastersOf, replicasOf} from '../../cluster/redis-cluster.ts';
-import type {HostName} from '../../core/service.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {type ClusterNode, mastersOf, replicasOf} from '../../engine/cluster/redis-cluster.ts';
 
 /** A cluster node that runs on one of our controllers. Steps can run only there. */
 export type ControllerNode = ClusterNode & {readonly host: HostName};

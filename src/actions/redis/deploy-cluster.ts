@@ -1,12 +1,12 @@
 // Phase 3 in Redis Cluster mode. Each controller runs one master and the replica of the previous controller's master
 // (docs/development/services.md#redis-cluster).
 
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Check} from '../../core/check.ts';
-import type {Stage, Step} from '../../core/plan.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Check} from '../../base/core/check.ts';
+import type {Stage, Step} from '../../base/core/plan.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import type {PhasePart} from '../phase.ts';
 import {check, step} from '../step.ts';
 import {createClusterSteps} from './cluster-create.ts';

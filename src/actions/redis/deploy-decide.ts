@@ -1,17 +1,17 @@
 // Chooses the master for phase 3 from the observed state. It refuses if a choice could put data at risk.
 
-import {redisHosts} from '../../cluster/redis.ts';
-import {namedHost, sentinelView} from '../../cluster/redis-sentinel.ts';
-import {controllersWith} from '../../config/hosts.ts';
-import {replicationAddress} from '../../config/networks.ts';
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {RedisInstanceFacts} from '../../core/facts/redis.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {Text} from '../../core/message.ts';
-import {readingValue} from '../../core/reading.ts';
-import {type HostName, isRunning} from '../../core/service.ts';
-import {readingOf, type Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {RedisInstanceFacts} from '../../base/core/facts/redis.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {Text} from '../../base/core/message.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import {type HostName, isRunning} from '../../base/core/service.ts';
+import {readingOf, type Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {redisHosts} from '../../engine/cluster/redis.ts';
+import {namedHost, sentinelView} from '../../engine/cluster/redis-sentinel.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import {replicationAddress} from '../../engine/config/networks.ts';
+import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {surveyOf} from '../platform.ts';
 
 /** The state of Redis on one controller. `bare` means that it does not run and has no data. */

@@ -1,9 +1,9 @@
 // Steps that write the configuration files and systemd drop-ins of Redis and Sentinel on one controller.
 
-import {replicationAddress} from '../../config/networks.ts';
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Step} from '../../core/plan.ts';
-import {t} from '../../text/phrases.ts';
+import type {Step} from '../../base/core/plan.ts';
+import {t} from '../../base/text/phrases.ts';
+import {replicationAddress} from '../../engine/config/networks.ts';
+import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {writeStep} from '../file-steps.ts';
 import {render} from '../render.ts';
 import {monitorPassword, redisPassword} from '../secret-refs.ts';

@@ -2,15 +2,15 @@
 // (docs/decisions/0029).
 
 import {programText} from '../../assets.ts';
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {script} from '../../core/argv.ts';
-import type {SurveyFacts} from '../../core/facts/survey.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import {script} from '../../base/core/argv.ts';
+import type {SurveyFacts} from '../../base/core/facts/survey.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {exitsZero} from '../command-operations.ts';
 import {writeStep} from '../file-steps.ts';
 import {packageStep} from '../package-step.ts';

@@ -1,15 +1,15 @@
 // Phase 3 in Sentinel mode: one master, a replica on every other controller, and a sentinel on each
 // (docs/development/services.md#redis-sentinels).
 
-import {controllersWith, replicationAddressOf} from '../../config/hosts.ts';
-import {replicationAddress} from '../../config/networks.ts';
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Check} from '../../core/check.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {Stage, Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Check} from '../../base/core/check.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {Stage, Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith, replicationAddressOf} from '../../engine/config/hosts.ts';
+import {replicationAddress} from '../../engine/config/networks.ts';
+import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {allHostsSupport} from '../platform.ts';
 import {check, step} from '../step.ts';
 import {instanceFileSteps, sentinelFileSteps} from './deploy-files.ts';

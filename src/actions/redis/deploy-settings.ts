@@ -1,9 +1,9 @@
 // Steps that apply settings to running Redis and Sentinel processes, and restart those whose unit changed.
 
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Check} from '../../core/check.ts';
-import type {Step} from '../../core/plan.ts';
-import {t} from '../../text/phrases.ts';
+import type {Check} from '../../base/core/check.ts';
+import type {Step} from '../../base/core/plan.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {step} from '../step.ts';
 import type {Instance} from './instances.ts';
 import {instanceSettings, memoryBytes, type Setting, sentinelQuorum, sentinelSettings, setting} from './settings.ts';

@@ -1,11 +1,11 @@
 // Phase 3: deploys Redis with Sentinel or as a Redis cluster. Existing data is never flushed or reset.
 
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Finding} from '../../core/finding.ts';
-import {serviceTable} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {isUnusableInRedis, isUnusableInSentinel} from '../../core/unusable-values.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import {serviceTable} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {isUnusableInRedis, isUnusableInSentinel} from '../../base/core/unusable-values.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {Phase, PhasePart} from '../phase.ts';
 import {planClusterMode} from './deploy-cluster.ts';
 import {chooseMaster, redisRefusals} from './deploy-decide.ts';

@@ -1,13 +1,13 @@
 // Predicts what losing one controller would do to Redis, in Sentinel and in Cluster mode
 // (docs/development/services.md#redis-cluster).
 
-import {isLinked} from '../../cluster/redis.ts';
-import {type ClusterNode, lossesTolerated, lossOf, servingNodes} from '../../cluster/redis-cluster.ts';
-import {knownSentinels, neededSentinels, sentinelView, usableSentinels} from '../../cluster/redis-sentinel.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Finding} from '../../core/finding.ts';
-import {type HostName, majorityOf} from '../../core/service.ts';
-import {readingOf, type Snapshot} from '../../core/snapshot.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import {type HostName, majorityOf} from '../../base/core/service.ts';
+import {readingOf, type Snapshot} from '../../base/core/snapshot.ts';
+import {isLinked} from '../../engine/cluster/redis.ts';
+import {type ClusterNode, lossesTolerated, lossOf, servingNodes} from '../../engine/cluster/redis-cluster.ts';
+import {knownSentinels, neededSentinels, sentinelView, usableSentinels} from '../../engine/cluster/redis-sentinel.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {DrainKind, MakeFinding} from '../drain.ts';
 import {afterSwaps, onControllers, swapsAwayFrom} from './cluster-swaps.ts';
 import {agreedMaster, masterBlockers, promotableReplicas, type RedisNode, redisNodes, serverInfo} from './masters.ts';

@@ -1,12 +1,12 @@
 // Finds the Redis master in Sentinel mode, and what prevents a replica from being promoted.
 
-import {isLinked, isReplica, type RedisHost, redisHosts} from '../../cluster/redis.ts';
-import {sentinelView} from '../../cluster/redis-sentinel.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
-import type {Text} from '../../core/message.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../base/core/finding.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {isLinked, isReplica, type RedisHost, redisHosts} from '../../engine/cluster/redis.ts';
+import {sentinelView} from '../../engine/cluster/redis-sentinel.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 
 export type RedisNode = RedisHost & {
   /** Why the node could not be read, or null if it was read. */

@@ -1,7 +1,7 @@
 // The settings of Redis and Sentinel. Both the initial configuration files and the CONFIG SET steps are built from
 // them.
 
-import type {ClusterConfig} from '../../config/schema.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 
 /** A directive, with its value as redis.conf takes it (`value`) and as CONFIG GET returns it (`reported`). */
 export type Setting = {readonly name: string; readonly value: string; readonly reported: string};

@@ -1,7 +1,7 @@
 // Starts the Redis servers and sentinels for `start --degraded`.
 
-import {controllersWith} from '../../config/hosts.ts';
-import {t} from '../../text/phrases.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
 import {inSequence, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {among, type StartContext, startUnit} from '../start-part.ts';
 

@@ -1,10 +1,10 @@
 // Redis's share of `stop`: stops the sentinels first, then the replicas, then the masters.
 
-import {redisHosts} from '../../cluster/redis.ts';
-import {sentinelView} from '../../cluster/redis-sentinel.ts';
-import {controllersWith} from '../../config/hosts.ts';
-import type {Stage} from '../../core/plan.ts';
-import {t} from '../../text/phrases.ts';
+import type {Stage} from '../../base/core/plan.ts';
+import {t} from '../../base/text/phrases.ts';
+import {redisHosts} from '../../engine/cluster/redis.ts';
+import {sentinelView} from '../../engine/cluster/redis-sentinel.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
 import type {ActionContext} from '../action.ts';
 import type {StopInput, StopPart} from '../stop-part.ts';
 import {stopUnitSteps} from '../unit-steps.ts';

@@ -1,14 +1,14 @@
 // The plan of `switch-redis` in Cluster mode. It runs a plain CLUSTER FAILOVER on replicas, which loses no writes.
 // Without a target, it spreads masters that share a controller.
 
-import {servingNodes} from '../../cluster/redis-cluster.ts';
-import {controllersWith} from '../../config/hosts.ts';
-import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
-import {joinTexts} from '../../core/message.ts';
-import type {EvidenceTable, Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {readingOf} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../base/core/finding.ts';
+import {joinTexts} from '../../base/core/message.ts';
+import type {EvidenceTable, Plan, PlanResult, Stage, Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {servingNodes} from '../../engine/cluster/redis-cluster.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
 import type {ActionContext} from '../action.ts';
 import {check, step} from '../step.ts';
 import {

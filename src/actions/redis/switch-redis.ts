@@ -1,13 +1,13 @@
 // The plan of `switch-redis`: moves the Redis master to another controller without losing a write
 // (docs/development/services.md#redis-cluster).
 
-import {isReplica} from '../../cluster/redis.ts';
-import {confirmsQuorum} from '../../cluster/redis-sentinel.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {Plan, PlanResult} from '../../core/plan.ts';
-import {type HostName, majorityOf} from '../../core/service.ts';
-import type {ProbeId} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {Plan, PlanResult} from '../../base/core/plan.ts';
+import {type HostName, majorityOf} from '../../base/core/service.ts';
+import type {ProbeId} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {isReplica} from '../../engine/cluster/redis.ts';
+import {confirmsQuorum} from '../../engine/cluster/redis-sentinel.ts';
 import type {ActionContext} from '../action.ts';
 import {
   agreedMaster,

@@ -1,9 +1,9 @@
 // Steps of a lossless switchover in Sentinel mode: pause writes, wait until the replica has caught up, then let the
 // sentinels promote it.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Stage, Step} from '../../core/plan.ts';
-import {t} from '../../text/phrases.ts';
+import type {Stage, Step} from '../../base/core/plan.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {check, checkOn, step} from '../step.ts';
 import {type RedisNode, serverInfo} from './masters.ts';
 import {replicaPriority} from './settings.ts';

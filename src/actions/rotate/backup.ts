@@ -1,8 +1,8 @@
 // Rotates the password of the restic repository and of the dumps. restic keeps its master key, so no snapshot is
 // rewritten. The next backup encrypts the kept dumps with the new password.
 
-import {controllersWith} from '../../config/hosts.ts';
-import {t} from '../../text/phrases.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
 import {archivePasswordFile, archiveProgram, snapshotHosts} from '../archive/deploy.ts';
 import {idempotentProgram} from '../command-operations.ts';
 import {filesStep} from '../file-steps.ts';

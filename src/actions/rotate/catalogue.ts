@@ -1,6 +1,6 @@
 // The groups of secrets that `rotate` accepts, by the name that the operator types.
 
-import {t} from '../../text/phrases.ts';
+import {t} from '../../base/text/phrases.ts';
 import {inputError} from '../input-validation.ts';
 import {backupRotation} from './backup.ts';
 import {databaseRotation} from './database.ts';

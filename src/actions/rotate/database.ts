@@ -1,10 +1,10 @@
 // Rotates the passwords of the MariaDB accounts. An account accepts both passwords until its clients have the new one.
 
-import {accountingHosts, controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {SecretRef} from '../../core/secret.ts';
-import {lastWrittenDirectory} from '../../core/written-files.ts';
-import {t} from '../../text/phrases.ts';
+import type {SecretRef} from '../../base/core/secret.ts';
+import {lastWrittenDirectory} from '../../base/core/written-files.ts';
+import {t} from '../../base/text/phrases.ts';
+import {accountingHosts, controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {idempotentProgram} from '../command-operations.ts';
 import {hostnames} from '../hostnames.ts';
 import {type Account, databaseAccounts} from '../mariadb/deploy-accounts.ts';

@@ -1,15 +1,15 @@
 // Rotates the CA of Galera in three passes. Any two members trust each other at every moment. A reload gives a server
 // its new certificate and adds a CA, but only a restart makes it forget one (Galera 26.4.23).
 
-import {arbitratorOf} from '../../cluster/mariadb.ts';
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Check} from '../../core/check.ts';
-import type {Text} from '../../core/message.ts';
-import type {ExecOperation} from '../../core/operation.ts';
-import {generatedSecretPath} from '../../core/secret.ts';
-import {galeraTlsDirectory} from '../../core/written-files.ts';
-import {t} from '../../text/phrases.ts';
+import type {Check} from '../../base/core/check.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {ExecOperation} from '../../base/core/operation.ts';
+import {generatedSecretPath} from '../../base/core/secret.ts';
+import {galeraTlsDirectory} from '../../base/core/written-files.ts';
+import {t} from '../../base/text/phrases.ts';
+import {arbitratorOf} from '../../engine/cluster/mariadb.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {idempotentProgram, shellProgram, verifyCommand, waitOnly} from '../command-operations.ts';
 import {hostnames} from '../hostnames.ts';
 import {issueHostCertificate} from '../issue-certificate.ts';

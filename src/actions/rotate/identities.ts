@@ -1,9 +1,9 @@
 // Rotates the keys by which users' browsers and ssh clients recognize the cluster.
 
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {SecretRef} from '../../core/secret.ts';
-import {t} from '../../text/phrases.ts';
+import type {SecretRef} from '../../base/core/secret.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {hostnames} from '../hostnames.ts';
 import {presentsVipHostKey, vipHostKeyFile} from '../keepalived/deploy-ssh.ts';
 import {stageFragment, unassignedStage} from '../plan-fragment.ts';

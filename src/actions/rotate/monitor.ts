@@ -1,7 +1,7 @@
 // Rotates the password of the read-only account `hpcha_monitor` in MariaDB and Redis.
 
-import {controllersWith} from '../../config/hosts.ts';
-import {t} from '../../text/phrases.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
 import {databaseAccounts} from '../mariadb/deploy-accounts.ts';
 import {inSequence, stageFragment} from '../plan-fragment.ts';
 import {monitorPassword} from '../secret-refs.ts';

@@ -1,14 +1,14 @@
 // Rotates the munge key. munged knows only one key, so the new one is staged everywhere, and then all hosts switch at
 // the same time. No job starts meanwhile, because Slurm requeues or fails a job whose node rejects the launch.
 
-import {controllersWith, isSlurmNode} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {script} from '../../core/argv.ts';
-import type {Text} from '../../core/message.ts';
-import type {Stage} from '../../core/plan.ts';
-import {nextValueSuffix} from '../../core/secret.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import {script} from '../../base/core/argv.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {Stage} from '../../base/core/plan.ts';
+import {nextValueSuffix} from '../../base/core/secret.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith, isSlurmNode} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {neverSkip, runAlways, shellProgram, verifyCommand, waitOnly} from '../command-operations.ts';
 import {hostnames} from '../hostnames.ts';
 import {type HostStep, inSequence, noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';

@@ -1,7 +1,7 @@
 // Keeps `rotate` from beginning with a file that lacks a host, which would keep the old value and be cut off.
 
-import {withoutField} from '../../core/finding.ts';
-import type {PlanResult} from '../../core/plan.ts';
+import {withoutField} from '../../base/core/finding.ts';
+import type {PlanResult} from '../../base/core/plan.ts';
 import type {ActionContext} from '../action.ts';
 import {droppedHostBlockers} from '../outdated-file/refusals.ts';
 import {planRotate, type RotateInput} from './plan.ts';

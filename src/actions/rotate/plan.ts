@@ -1,17 +1,17 @@
 // Plans `rotate`: replaces one group of secrets while the cluster serves (docs/operate/secrets.md).
 
-import {galeraEvidence} from '../../cluster/galera-bootstrap/evidence.ts';
-import {isBuiltByOthers} from '../../cluster/ownership.ts';
-import {isController, withoutHosts} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {ActionInput} from '../../core/action-form.ts';
-import {type Finding, withoutField} from '../../core/finding.ts';
-import type {PlanResult} from '../../core/plan.ts';
-import {readingValue} from '../../core/reading.ts';
-import {generatedSecretsDirectory, nextValueSuffix} from '../../core/secret.ts';
-import {type HostName, isRunning, type ManagedService, serviceTable} from '../../core/service.ts';
-import {type ProbeId, readingOf, type Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {ActionInput} from '../../base/core/action-form.ts';
+import {type Finding, withoutField} from '../../base/core/finding.ts';
+import type {PlanResult} from '../../base/core/plan.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import {generatedSecretsDirectory, nextValueSuffix} from '../../base/core/secret.ts';
+import {type HostName, isRunning, type ManagedService, serviceTable} from '../../base/core/service.ts';
+import {type ProbeId, readingOf, type Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {galeraEvidence} from '../../engine/cluster/galera-bootstrap/evidence.ts';
+import {isBuiltByOthers} from '../../engine/cluster/ownership.ts';
+import {isController, withoutHosts} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {ActionContext} from '../action.ts';
 import {criticalFinding} from '../common-findings.ts';
 import {hostnames} from '../hostnames.ts';

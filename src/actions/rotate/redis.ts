@@ -1,10 +1,10 @@
 // Rotates the Redis password. The servers accept both passwords until replicas, sentinels and clients have the new one.
 
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Text} from '../../core/message.ts';
-import type {SecretRef} from '../../core/secret.ts';
-import {t} from '../../text/phrases.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {SecretRef} from '../../base/core/secret.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {archiveRedisKeyFile, snapshotHosts} from '../archive/deploy.ts';
 import {idempotentProgram, waitOnly} from '../command-operations.ts';
 import {hostnames} from '../hostnames.ts';

@@ -4,8 +4,7 @@
 // `generated.NAME.next`, which replaces it at the end. No plan needs an old value, because the hosts' own files have it.
 // A rotation can therefore be repeated from any point.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Text} from '../../core/message.ts';
+import type {Text} from '../../base/core/message.ts';
 import {
   type Content,
   generatedPrefix,
@@ -14,10 +13,11 @@ import {
   nextValueSuffix,
   type SecretRef,
   secretsIn,
-} from '../../core/secret.ts';
-import type {HostName, ManagedService} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+} from '../../base/core/secret.ts';
+import type {HostName, ManagedService} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {idempotentProgram} from '../command-operations.ts';
 import {filesStep, type RootFile} from '../file-steps.ts';
 import {type HostStep, type PlanFragment, unassignedStage} from '../plan-fragment.ts';

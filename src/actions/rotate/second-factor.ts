@@ -1,9 +1,9 @@
 // Rotates the key that encrypts the users' TOTP keys in the database. Its file holds both keys until no row needs the old one.
 
-import {controllersWith, observersOf} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {executablePath} from '../../core/executable-path.ts';
-import {t} from '../../text/phrases.ts';
+import {executablePath} from '../../base/core/executable-path.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith, observersOf} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {idempotentProgram, verifyCommand} from '../command-operations.ts';
 import {inSequence, type PlanFragment, stageFragment, unassignedStage} from '../plan-fragment.ts';
 import {secondFactorKey} from '../secret-refs.ts';

@@ -1,13 +1,13 @@
 // Rotates the CA of etcd, the state stores and the supervisors in three rolling passes. Any two hosts trust each other
 // at every moment, so the lease keeps its majority.
 
-import {hasSlurmLease, leaseVoters} from '../../config/hosts.ts';
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Text} from '../../core/message.ts';
-import type {Operation} from '../../core/operation.ts';
-import {generatedSecretPath} from '../../core/secret.ts';
-import {leasePaths} from '../../core/slurm-lease.ts';
-import {t} from '../../text/phrases.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {Operation} from '../../base/core/operation.ts';
+import {generatedSecretPath} from '../../base/core/secret.ts';
+import {leasePaths} from '../../base/core/slurm-lease.ts';
+import {t} from '../../base/text/phrases.ts';
+import {hasSlurmLease, leaseVoters} from '../../engine/config/hosts.ts';
+import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {idempotentProgram} from '../command-operations.ts';
 import {hostnames} from '../hostnames.ts';
 import {type HostStep, inSequence, type PlanFragment, stageFragment, unassignedStage} from '../plan-fragment.ts';

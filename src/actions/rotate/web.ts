@@ -1,9 +1,9 @@
 // Rotates the portal's own keys, and gives the web services a new password of another service.
 
-import {observersOf} from '../../config/hosts.ts';
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {SecretRef} from '../../core/secret.ts';
-import {t} from '../../text/phrases.ts';
+import type {SecretRef} from '../../base/core/secret.ts';
+import {t} from '../../base/text/phrases.ts';
+import {observersOf} from '../../engine/config/hosts.ts';
+import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {type HostStep, stageFragment, unassignedStage} from '../plan-fragment.ts';
 import {sessionSecret, tokenSecret, webClusterKey, webPeerKey} from '../secret-refs.ts';
 import {secretFiles, servicesMark} from '../web/deploy-files.ts';

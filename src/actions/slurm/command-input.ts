@@ -1,7 +1,7 @@
 // Validates operator input and converts it to the `Key=value` arguments of scontrol.
 
-import type {ActionInput} from '../../core/action-form.ts';
-import {t} from '../../text/phrases.ts';
+import type {ActionInput} from '../../base/core/action-form.ts';
+import {t} from '../../base/text/phrases.ts';
 import {inputError} from '../input-validation.ts';
 
 /** Returns `Key=value` for each field that was given. Throws the HpchaError `usage` for an invalid value. */

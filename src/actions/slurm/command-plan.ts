@@ -1,13 +1,13 @@
 // Builds the one-step plan that runs a Slurm command on the active controller. Nodes, jobs and reservations use it.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Argv} from '../../core/argv.ts';
-import type {Check} from '../../core/check.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {Text} from '../../core/message.ts';
-import type {Operation} from '../../core/operation.ts';
-import type {Danger, PlanResult} from '../../core/plan.ts';
-import type {ProbeId} from '../../core/snapshot.ts';
+import type {Argv} from '../../base/core/argv.ts';
+import type {Check} from '../../base/core/check.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {Operation} from '../../base/core/operation.ts';
+import type {Danger, PlanResult} from '../../base/core/plan.ts';
+import type {ProbeId} from '../../base/core/snapshot.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {ActionContext} from '../action.ts';
 import {neverSkip} from '../command-operations.ts';
 import {check, step} from '../step.ts';

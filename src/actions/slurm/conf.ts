@@ -1,5 +1,11 @@
 // Builds slurm.conf from the configuration and from what the hosts support. Every host gets the same text.
 
+import {pamAdoptComment} from '../../base/core/deployed-choices.ts';
+import type {Content} from '../../base/core/secret.ts';
+import {sameKey, slurmSetting} from '../../base/core/slurm-conf.ts';
+import {compressHostlist} from '../../base/core/slurm-hostlist.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {includedPath} from '../../base/core/written-files.ts';
 import {
   accountingHosts,
   controllersWith,
@@ -8,14 +14,8 @@ import {
   hasSlurmLease,
   slurmClusterName,
   slurmNodes,
-} from '../../config/hosts.ts';
-import type {ClusterConfig, SlurmNodeConfig} from '../../config/schema.ts';
-import {pamAdoptComment} from '../../core/deployed-choices.ts';
-import type {Content} from '../../core/secret.ts';
-import {sameKey, slurmSetting} from '../../core/slurm-conf.ts';
-import {compressHostlist} from '../../core/slurm-hostlist.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {includedPath} from '../../core/written-files.ts';
+} from '../../engine/config/hosts.ts';
+import type {ClusterConfig, SlurmNodeConfig} from '../../engine/config/schema.ts';
 import {nodeHealthOptions} from '../health/node-health.ts';
 import {hostnames} from '../hostnames.ts';
 import {allHostsSupport} from '../platform.ts';

@@ -1,5 +1,13 @@
 // Determines which slurmctld is active, and what prevents a standby from becoming active.
 
+import type {SlurmFacts} from '../../base/core/facts/slurm.ts';
+import {isSharedFileSystem} from '../../base/core/file-systems.ts';
+import {asFinding, type Finding, type FindingArgs, type FindingCode} from '../../base/core/finding.ts';
+import type {Text} from '../../base/core/message.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import {type HostName, isRunning} from '../../base/core/service.ts';
+import {readingOf, type Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
 import {
   hostNamed,
   isLeaseStandby,
@@ -8,16 +16,8 @@ import {
   recentHeartbeatWriters,
   type SlurmHost,
   slurmView,
-} from '../../cluster/slurm.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {SlurmFacts} from '../../core/facts/slurm.ts';
-import {isSharedFileSystem} from '../../core/file-systems.ts';
-import {asFinding, type Finding, type FindingArgs, type FindingCode} from '../../core/finding.ts';
-import type {Text} from '../../core/message.ts';
-import {readingValue} from '../../core/reading.ts';
-import {type HostName, isRunning} from '../../core/service.ts';
-import {readingOf, type Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+} from '../../engine/cluster/slurm.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 
 export type SlurmNode = SlurmHost & {
   /** Why Slurm could not be read on this host, or null if it was read. */

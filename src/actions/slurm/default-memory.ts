@@ -1,11 +1,11 @@
 // The memory that a job gets if it requests none. Without a default, Slurm gives it all the memory of its node, so a
 // one-core job would block every other core.
 
-import {controllersWith, slurmNodes} from '../../config/hosts.ts';
-import type {ClusterConfig, SlurmNodeConfig} from '../../config/schema.ts';
-import {readingValue} from '../../core/reading.ts';
-import {type SlurmLine, slurmEntities, slurmGlobals, slurmValue} from '../../core/slurm-conf.ts';
-import {readingOf, type Snapshot} from '../../core/snapshot.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import {type SlurmLine, slurmEntities, slurmGlobals, slurmValue} from '../../base/core/slurm-conf.ts';
+import {readingOf, type Snapshot} from '../../base/core/snapshot.ts';
+import {controllersWith, slurmNodes} from '../../engine/config/hosts.ts';
+import type {ClusterConfig, SlurmNodeConfig} from '../../engine/config/schema.ts';
 import {siteSlurmText} from './site-text.ts';
 
 const memoryPolicyKeys = /^(Def|Max)MemPer(CPU|Node)$/i;

@@ -1,12 +1,12 @@
 // Installs a watchdog that lets the standby slurmdbd take over when the active one loses power. Some versions of
 // slurmdbd do not notice that themselves.
 
-import {accountingHosts} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {accountingHosts} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {allHostsSupport} from '../platform.ts';
 import {render} from '../render.ts';
 import {step} from '../step.ts';

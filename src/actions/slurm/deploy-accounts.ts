@@ -1,12 +1,12 @@
 // The Unix accounts slurm and munge. The slurm account must have the same UID and GID on every host.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {UserOperation} from '../../core/operation.ts';
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {UserOperation} from '../../base/core/operation.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {surveyOf} from '../platform.ts';
 import {step} from '../step.ts';
 import {mungeHosts} from './deploy-munge.ts';

@@ -1,11 +1,11 @@
 // Steps that create the configured QOS, Slurm accounts and user associations.
 
-import {accountingHosts} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Text} from '../../core/message.ts';
-import type {Step} from '../../core/plan.ts';
-import {accountsParentsFirst} from '../../core/slurm-account-order.ts';
-import {t} from '../../text/phrases.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {Step} from '../../base/core/plan.ts';
+import {accountsParentsFirst} from '../../base/core/slurm-account-order.ts';
+import {t} from '../../base/text/phrases.ts';
+import {accountingHosts} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {idempotentProgram} from '../command-operations.ts';
 import {step} from '../step.ts';
 import {slurmPaths} from './paths.ts';

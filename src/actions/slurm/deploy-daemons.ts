@@ -1,19 +1,19 @@
 // Steps that start and restart Slurm's daemons in order: slurmdbd, the primary slurmctld, the standbys, then slurmd.
 
+import type {Check} from '../../base/core/check.ts';
+import type {Step} from '../../base/core/plan.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {readingOf, type Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
 import {
   accountingHosts,
   controllersWith,
   hasManualSlurmFailover,
   hasSlurmLease,
   slurmClusterName,
-} from '../../config/hosts.ts';
-import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Check} from '../../core/check.ts';
-import type {Step} from '../../core/plan.ts';
-import {readingValue} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
-import {readingOf, type Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+} from '../../engine/config/hosts.ts';
+import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {check, step} from '../step.ts';
 import {mountChecks} from '../storage/mount-checks.ts';
 import {slurmControl} from './control.ts';

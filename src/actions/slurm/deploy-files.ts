@@ -1,13 +1,13 @@
 // Steps that write Slurm's files on one host: slurm.conf, slurmdbd.conf, directories and systemd units.
 
-import {accountingHosts, hasSlurmLease} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {isOnGluster, mountPointOf} from '../../config/storage.ts';
-import type {Step} from '../../core/plan.ts';
-import type {Content} from '../../core/secret.ts';
-import type {HostName} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {Content} from '../../base/core/secret.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {accountingHosts, hasSlurmLease} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import {isOnGluster, mountPointOf} from '../../engine/config/storage.ts';
 import {writeStep} from '../file-steps.ts';
 import {allHostsSupport} from '../platform.ts';
 import {render} from '../render.ts';

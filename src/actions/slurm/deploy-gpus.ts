@@ -1,12 +1,12 @@
 // Writes gres.conf on every node that has GPUs. Without that file, slurmd drops all of the node's GPUs.
 
-import {controllersWith, gpusOf, hasGpus} from '../../config/hosts.ts';
-import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
-import {asFinding, type CodeWith, type Finding} from '../../core/finding.ts';
-import type {Step} from '../../core/plan.ts';
-import {compressHostlist, expandHostlist} from '../../core/slurm-hostlist.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import {asFinding, type CodeWith, type Finding} from '../../base/core/finding.ts';
+import type {Step} from '../../base/core/plan.ts';
+import {compressHostlist, expandHostlist} from '../../base/core/slurm-hostlist.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith, gpusOf, hasGpus} from '../../engine/config/hosts.ts';
+import type {ClusterConfig, ComputeNodeConfig} from '../../engine/config/schema.ts';
 import {idempotentProgram, shellProgram} from '../command-operations.ts';
 import {writeStep} from '../file-steps.ts';
 import {surveyOf} from '../platform.ts';

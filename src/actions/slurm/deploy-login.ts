@@ -1,10 +1,10 @@
 // The steps that take a login node out of Slurm, in case it used to be a compute node.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {idempotentProgram, shellProgram, verifyCommand} from '../command-operations.ts';
 import {step} from '../step.ts';
 import {slurmControl} from './control.ts';

@@ -1,16 +1,16 @@
 // The cluster's munge key. It is generated once, is the same on every host, and is never replaced while it is in use
 // (L05, docs/development/services.md#posture-lints).
 
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Check} from '../../core/check.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {RestartMarkerName} from '../../core/operation.ts';
-import type {Step} from '../../core/plan.ts';
-import {readingValue} from '../../core/reading.ts';
-import {type HostName, isRunning} from '../../core/service.ts';
-import {readingOf, type Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Check} from '../../base/core/check.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {RestartMarkerName} from '../../base/core/operation.ts';
+import type {Step} from '../../base/core/plan.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import {type HostName, isRunning} from '../../base/core/service.ts';
+import {readingOf, type Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {plannedComputeNodes, surveyOf} from '../platform.ts';
 import {mungeKey} from '../secret-refs.ts';
 import {check, step} from '../step.ts';

@@ -1,11 +1,11 @@
 // Restricts ssh on the compute nodes to users who have a job there, with pam_slurm_adopt.
 
-import {isController, isLoginNode} from '../../config/hosts.ts';
-import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {HostName} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {isController, isLoginNode} from '../../engine/config/hosts.ts';
+import type {ClusterConfig, ComputeNodeConfig} from '../../engine/config/schema.ts';
 import {idempotentProgram} from '../command-operations.ts';
 import {criticalFinding} from '../common-findings.ts';
 import {packageStep} from '../package-step.ts';

@@ -1,14 +1,20 @@
 // The conditions under which phase 4 refuses to change Slurm, such as another cluster's state or conflicting munge
 // keys.
 
-import {accountingHosts, controllersWith, hasSlurmLease, slurmClusterName, slurmNodes} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {isSharedOnController, mountPointOf} from '../../config/storage.ts';
-import type {Finding} from '../../core/finding.ts';
-import {readingValue} from '../../core/reading.ts';
-import {leasePaths} from '../../core/slurm-lease.ts';
-import {readingOf, type Snapshot} from '../../core/snapshot.ts';
-import {isUnusableInSlurm} from '../../core/unusable-values.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import {leasePaths} from '../../base/core/slurm-lease.ts';
+import {readingOf, type Snapshot} from '../../base/core/snapshot.ts';
+import {isUnusableInSlurm} from '../../base/core/unusable-values.ts';
+import {
+  accountingHosts,
+  controllersWith,
+  hasSlurmLease,
+  slurmClusterName,
+  slurmNodes,
+} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import {isSharedOnController, mountPointOf} from '../../engine/config/storage.ts';
 import {surveyOf} from '../platform.ts';
 import {accountRefusals} from './deploy-accounts.ts';
 import {mungeSituation} from './deploy-munge.ts';

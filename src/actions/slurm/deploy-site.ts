@@ -1,16 +1,16 @@
 // The site's own Slurm settings and files in phase 4.
 
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {isSlurmOption} from '../../config/slurm-options.ts';
-import type {Finding} from '../../core/finding.ts';
-import {displayVersion} from '../../core/package-version.ts';
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {type SlurmLine, slurmGlobals, slurmLineText} from '../../core/slurm-conf.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {removedSlurmKeys} from '../../core/upgrade-compatibility.ts';
-import {includedPath} from '../../core/written-files.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import {displayVersion} from '../../base/core/package-version.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {type SlurmLine, slurmGlobals, slurmLineText} from '../../base/core/slurm-conf.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {removedSlurmKeys} from '../../base/core/upgrade-compatibility.ts';
+import {includedPath} from '../../base/core/written-files.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import {isSlurmOption} from '../../engine/config/slurm-options.ts';
 import {writeStep} from '../file-steps.ts';
 import {distributionOn} from '../platform.ts';
 import {siteFileText, unreadableFiles} from '../site-files.ts';

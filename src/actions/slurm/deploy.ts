@@ -1,5 +1,13 @@
 // Phase 4: deploys Slurm with redundant controllers, accounting on Galera, and the compute nodes.
 
+import {maxConcurrentHosts} from '../../base/core/concurrency.ts';
+import type {PackageSet} from '../../base/core/distribution.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {Stage, Step} from '../../base/core/plan.ts';
+import {serviceTable} from '../../base/core/service.ts';
+import {compressHostlist} from '../../base/core/slurm-hostlist.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
 import {
   accountingHosts,
   controllersWith,
@@ -7,16 +15,8 @@ import {
   hasSlurmLease,
   isLoginNode,
   isSameHost,
-} from '../../config/hosts.ts';
-import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
-import {maxConcurrentHosts} from '../../core/concurrency.ts';
-import type {PackageSet} from '../../core/distribution.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {Stage, Step} from '../../core/plan.ts';
-import {serviceTable} from '../../core/service.ts';
-import {compressHostlist} from '../../core/slurm-hostlist.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+} from '../../engine/config/hosts.ts';
+import type {ClusterConfig, ComputeNodeConfig} from '../../engine/config/schema.ts';
 import {userChecks} from '../health/deploy-user-checks.ts';
 import {nodeHealthSteps} from '../health/node-health.ts';
 import {hostnames} from '../hostnames.ts';

@@ -1,11 +1,11 @@
 // Predicts what happens to Slurm when controllers stop.
 
-import {type SlurmView, slurmView} from '../../cluster/slurm.ts';
-import {spareVoters} from '../../cluster/slurm-lease.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Finding} from '../../core/finding.ts';
-import {type HostName, isRunning} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import {type HostName, isRunning} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {type SlurmView, slurmView} from '../../engine/cluster/slurm.ts';
+import {spareVoters} from '../../engine/cluster/slurm-lease.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {MakeFinding} from '../drain.ts';
 import {slurmControl} from './control.ts';
 import {nextStandby} from './takeover-slurm.ts';

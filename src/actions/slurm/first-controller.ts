@@ -1,8 +1,8 @@
 // Decides whether the primary controller (the first SlurmctldHost) must be unmasked before it starts.
 
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {slurmControl} from './control.ts';
 
 export type FirstController = 'free' | 'masked';

@@ -2,9 +2,9 @@
 // form of job ID that squeue prints.
 
 import {programText} from '../../assets.ts';
-import type {Argv} from '../../core/argv.ts';
-import type {Operation} from '../../core/operation.ts';
-import {jobToControl, parseJobId, plainTasks, type SlurmJobId, tasksToQuery} from '../../core/slurm-job.ts';
+import type {Argv} from '../../base/core/argv.ts';
+import type {Operation} from '../../base/core/operation.ts';
+import {jobToControl, parseJobId, plainTasks, type SlurmJobId, tasksToQuery} from '../../base/core/slurm-job.ts';
 
 export type JobCommand = 'hold' | 'release' | 'cancel';
 

@@ -1,10 +1,10 @@
 // The `slurm-job` action: holds, releases, cancels or requeues jobs, or changes their limits.
 
-import type {ActionInput} from '../../core/action-form.ts';
-import type {PlanResult} from '../../core/plan.ts';
-import {jobToControl, parseJobId, tasksToQuery} from '../../core/slurm-job.ts';
-import {toSlurmMemory, toSlurmTime} from '../../core/slurm-units.ts';
-import {t} from '../../text/phrases.ts';
+import type {ActionInput} from '../../base/core/action-form.ts';
+import type {PlanResult} from '../../base/core/plan.ts';
+import {jobToControl, parseJobId, tasksToQuery} from '../../base/core/slurm-job.ts';
+import {toSlurmMemory, toSlurmTime} from '../../base/core/slurm-units.ts';
+import {t} from '../../base/text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {shellProgram} from '../command-operations.ts';
 import {inputError, requiredText} from '../input-validation.ts';

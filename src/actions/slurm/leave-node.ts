@@ -2,12 +2,12 @@
 // new jobs start only after all of them run again.
 
 import {programText} from '../../assets.ts';
-import {isComputeNode} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {withConstants} from '../../core/argv.ts';
-import type {Stage, Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import {withConstants} from '../../base/core/argv.ts';
+import type {Stage, Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import {isComputeNode} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {check, step} from '../step.ts';
 import {stopAndMaskUnitStep, unmaskAndStartUnitStep} from '../unit-steps.ts';
 import {changeForReason, nodeOperation} from './nodes.ts';

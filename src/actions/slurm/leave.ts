@@ -1,10 +1,10 @@
 // Takes one controller out of Slurm for maintenance, and lets it rejoin.
 
-import {accountingHosts, hasSlurmLease, leaseVoters} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import {accountingHosts, hasSlurmLease, leaseVoters} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {Drain} from '../drain.ts';
 import {otherControllers} from '../hostnames.ts';
 import {type DatabasePeer, databasePeer} from '../mariadb/leave.ts';

@@ -1,13 +1,13 @@
 // The plan of `move-slurm-state`: moves the state of a cluster without the lease to the configured directory.
 
-import {controllersWith, hasSlurmLease} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {isSharedFileSystem} from '../../core/file-systems.ts';
-import type {PlanResult} from '../../core/plan.ts';
-import {readingValue} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
-import {readingOf, type Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import {isSharedFileSystem} from '../../base/core/file-systems.ts';
+import type {PlanResult} from '../../base/core/plan.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {readingOf, type Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith, hasSlurmLease} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {ActionContext} from '../action.ts';
 import {idempotentProgram, shellProgram, verifyCommand, waitOnly} from '../command-operations.ts';
 import {criticalFinding} from '../common-findings.ts';

@@ -1,15 +1,15 @@
 // The `slurm-node` action: drains, resumes or reboots compute nodes.
 
-import {slurmView} from '../../cluster/slurm.ts';
-import {slurmNodes} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {ActionInput} from '../../core/action-form.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {Operation} from '../../core/operation.ts';
-import type {PlanResult} from '../../core/plan.ts';
-import {readingValue} from '../../core/reading.ts';
-import {compressHostlist, expandHostlist, hostlistLength} from '../../core/slurm-hostlist.ts';
-import {t} from '../../text/phrases.ts';
+import type {ActionInput} from '../../base/core/action-form.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {Operation} from '../../base/core/operation.ts';
+import type {PlanResult} from '../../base/core/plan.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import {compressHostlist, expandHostlist, hostlistLength} from '../../base/core/slurm-hostlist.ts';
+import {t} from '../../base/text/phrases.ts';
+import {slurmView} from '../../engine/cluster/slurm.ts';
+import {slurmNodes} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {ActionContext} from '../action.ts';
 import {exitsZero, idempotentProgram, shellProgram} from '../command-operations.ts';
 import {hostnames} from '../hostnames.ts';

@@ -1,8 +1,8 @@
 // Decides whether ssh sessions on the compute nodes are adopted into jobs.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import {readingValue} from '../../core/reading.ts';
-import {readingOf, type Snapshot} from '../../core/snapshot.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import {readingOf, type Snapshot} from '../../base/core/snapshot.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {surveyOf} from '../platform.ts';
 import {choosesOwnTracking, deployedSlurmChoices, processTracking} from './process-tracking.ts';
 import {siteSlurmValue} from './site-text.ts';

@@ -1,11 +1,11 @@
 // Where Slurm's programs and files are: the distribution's packages or an existing installation under slurm.prefix.
 
-import {hasSlurmLease} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {slurmStateDirectory} from '../../config/storage.ts';
-import {slurmBinDirectory} from '../../core/slurm-conf.ts';
-import {leasePaths} from '../../core/slurm-lease.ts';
-import {slurmConfigDirectory} from '../../core/written-files.ts';
+import {slurmBinDirectory} from '../../base/core/slurm-conf.ts';
+import {leasePaths} from '../../base/core/slurm-lease.ts';
+import {slurmConfigDirectory} from '../../base/core/written-files.ts';
+import {hasSlurmLease} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import {slurmStateDirectory} from '../../engine/config/storage.ts';
 
 /** Debian's and Ubuntu's packages create `slurm` with this UID and GID on every host. We use the same. */
 export const slurmId = 64030;

@@ -1,7 +1,7 @@
 // Predicts the readings of Slurm after its state has been moved, so that phase 4 can be planned before the move.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {slurmPaths} from './paths.ts';
 
 export function withConfiguredStateLocation(snapshot: Snapshot, config: ClusterConfig): Snapshot {

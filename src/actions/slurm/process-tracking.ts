@@ -1,12 +1,12 @@
 // Decides whether Slurm confines jobs with cgroups. slurm.conf is the same on every host, so all nodes must be able to.
 
-import {controllersWith, slurmNodes} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {SurveyFacts} from '../../core/facts/survey.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {HostName} from '../../core/service.ts';
-import {compressHostlist} from '../../core/slurm-hostlist.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
+import type {SurveyFacts} from '../../base/core/facts/survey.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {compressHostlist} from '../../base/core/slurm-hostlist.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {controllersWith, slurmNodes} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {hostnames} from '../hostnames.ts';
 import {allHostsSupport, surveyOf} from '../platform.ts';
 import {siteSlurmValue} from './site-text.ts';

@@ -1,9 +1,9 @@
 // Steps that prove that the job queue has survived an operation. One runs before it, and two afterwards.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {HostName} from '../../core/service.ts';
-import {acceptTestJob} from '../../core/test-job.ts';
-import {t} from '../../text/phrases.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {acceptTestJob} from '../../base/core/test-job.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {shellProgram, verifyCommand} from '../command-operations.ts';
 import type {HostStep} from '../plan-fragment.ts';
 import {slurmPaths} from './paths.ts';

@@ -1,11 +1,11 @@
 // Deletes the scripts and units that an earlier version, or a cluster of another shape, installed around slurmctld.
 
-import {hasManualSlurmFailover, hasSlurmLease} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {manualFailover} from '../../core/slurm-manual-failover.ts';
-import {t} from '../../text/phrases.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {manualFailover} from '../../base/core/slurm-manual-failover.ts';
+import {t} from '../../base/text/phrases.ts';
+import {hasManualSlurmFailover, hasSlurmLease} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {idempotentProgram} from '../command-operations.ts';
 import {step} from '../step.ts';
 import {scriptsDirectory, systemdDirectory} from '../web/paths.ts';

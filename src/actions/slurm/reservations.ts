@@ -1,9 +1,9 @@
 // The `slurm-reservation` action: creates or deletes a reservation.
 
-import type {ActionInput} from '../../core/action-form.ts';
-import type {PlanResult} from '../../core/plan.ts';
-import {toSlurmStart, toSlurmTime} from '../../core/slurm-units.ts';
-import {t} from '../../text/phrases.ts';
+import type {ActionInput} from '../../base/core/action-form.ts';
+import type {PlanResult} from '../../base/core/plan.ts';
+import {toSlurmStart, toSlurmTime} from '../../base/core/slurm-units.ts';
+import {t} from '../../base/text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {inputError, requiredText} from '../input-validation.ts';
 import {nameListPattern, parseSettings, timePattern} from './command-input.ts';

@@ -1,12 +1,12 @@
 // Removes users from the Slurm accounts that `setup` has added them to, once the configuration no longer does.
 
-import {accountingHosts, controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {Step} from '../../core/plan.ts';
-import {type Association, associationRecordPath} from '../../core/slurm-associations.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {Step} from '../../base/core/plan.ts';
+import {type Association, associationRecordPath} from '../../base/core/slurm-associations.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {accountingHosts, controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {idempotentProgram} from '../command-operations.ts';
 import {hostnames} from '../hostnames.ts';
 import {surveyOf} from '../platform.ts';

@@ -1,8 +1,8 @@
 // The text that the site adds to slurm.conf with `slurm.lines` and `slurm.include`.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import {slurmGlobals, slurmValue} from '../../core/slurm-conf.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
+import {slurmGlobals, slurmValue} from '../../base/core/slurm-conf.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {siteFileText} from '../site-files.ts';
 
 export function siteSlurmText(snapshot: Snapshot, {slurm: {lines = [], include = []}}: ClusterConfig): string {

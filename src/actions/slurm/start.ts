@@ -1,8 +1,8 @@
 // Starts the lease, munge and the Slurm daemons for `start --degraded`.
 
-import {accountingHosts, controllersWith, isComputeNode, leaseVoters} from '../../config/hosts.ts';
-import {leaseUnits} from '../../core/slurm-lease.ts';
-import {t} from '../../text/phrases.ts';
+import {leaseUnits} from '../../base/core/slurm-lease.ts';
+import {t} from '../../base/text/phrases.ts';
+import {accountingHosts, controllersWith, isComputeNode, leaseVoters} from '../../engine/config/hosts.ts';
 import {type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {among, queueStart, type StartContext, startUnit} from '../start-part.ts';
 import {check} from '../step.ts';

@@ -1,9 +1,9 @@
 // Slurm's share of `stop`: stops slurmctld, then slurmd on controllers that run jobs, then slurmdbd.
 
-import {controllersWith, isComputeNode} from '../../config/hosts.ts';
-import type {Stage} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Stage} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith, isComputeNode} from '../../engine/config/hosts.ts';
 import type {ActionContext} from '../action.ts';
 import {type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import type {StopInput, StopPart} from '../stop-part.ts';

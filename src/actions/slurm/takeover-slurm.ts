@@ -1,14 +1,14 @@
 // The plan of `takeover-slurm`: a planned switchover of the active slurmctld to a standby. On two controllers without a
 // witness, it also replaces a controller that has failed (docs/development/services.md#slurm-takeover).
 
-import {controllersWith} from '../../config/hosts.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {Text} from '../../core/message.ts';
-import type {Plan, PlanResult} from '../../core/plan.ts';
-import {readingValue} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
-import type {ProbeId} from '../../core/snapshot.ts';
-import {allOf, t} from '../../text/phrases.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {Plan, PlanResult} from '../../base/core/plan.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {ProbeId} from '../../base/core/snapshot.ts';
+import {allOf, t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
 import type {ActionContext} from '../action.ts';
 import {
   type SlurmControl,

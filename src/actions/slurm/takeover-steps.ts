@@ -1,11 +1,11 @@
 // Steps that make a standby the active slurmctld, and then verify that it has the queue and accepts jobs.
 
 import {programText} from '../../assets.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {withConstants} from '../../core/argv.ts';
-import type {Stage, Step} from '../../core/plan.ts';
-import {type HostName, isRunning} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import {withConstants} from '../../base/core/argv.ts';
+import type {Stage, Step} from '../../base/core/plan.ts';
+import {type HostName, isRunning} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {exitsZero} from '../command-operations.ts';
 import {check, checkOn, step} from '../step.ts';
 import {type SlurmControl, unresponsiveActive, unresponsiveControllers} from './control.ts';

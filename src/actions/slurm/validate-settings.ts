@@ -1,16 +1,16 @@
 // Validates the site's Slurm settings with Slurm's own programs on one controller, before any file is written. A
 // running daemon keeps its old settings, so a mistake would otherwise stop Slurm only at the next restart or failover.
 
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Argv} from '../../core/argv.ts';
-import type {Text} from '../../core/message.ts';
-import type {Step} from '../../core/plan.ts';
-import {type Content, maskContent} from '../../core/secret.ts';
-import {type SlurmLine, slurmGlobals, slurmLines, slurmLineText} from '../../core/slurm-conf.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {includedPath} from '../../core/written-files.ts';
-import {t} from '../../text/phrases.ts';
+import type {Argv} from '../../base/core/argv.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {Step} from '../../base/core/plan.ts';
+import {type Content, maskContent} from '../../base/core/secret.ts';
+import {type SlurmLine, slurmGlobals, slurmLines, slurmLineText} from '../../base/core/slurm-conf.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {includedPath} from '../../base/core/written-files.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {shellProgram} from '../command-operations.ts';
 import {packageStep} from '../package-step.ts';
 import {distributionOn} from '../platform.ts';

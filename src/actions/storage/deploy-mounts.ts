@@ -1,10 +1,10 @@
 // Steps that mount the site's file systems on one host, keep them mounted, and make slurmd wait for them.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import {siteMountsOn} from '../../config/storage.ts';
-import type {SiteMount} from '../../config/storage-schema.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import {siteMountsOn} from '../../engine/config/storage.ts';
+import type {SiteMount} from '../../engine/config/storage-schema.ts';
 import {idempotentProgram} from '../command-operations.ts';
 import {writeStep} from '../file-steps.ts';
 import {packageStep} from '../package-step.ts';

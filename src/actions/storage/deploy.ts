@@ -1,10 +1,10 @@
 // The part of phase 1 that mounts the site's file systems, proves them, and creates the home directories on them.
 
-import {isLoginNode} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {homesDirectory, siteMountOf, siteMounts, siteMountsOn} from '../../config/storage.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {isLoginNode} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import {homesDirectory, siteMountOf, siteMounts, siteMountsOn} from '../../engine/config/storage.ts';
 import {homeSteps} from '../host/deploy-site.ts';
 import {hostnames} from '../hostnames.ts';
 import {inSequence, noStages, type PlanFragment, stageFragment, unassignedStage} from '../plan-fragment.ts';

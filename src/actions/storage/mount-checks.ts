@@ -1,9 +1,9 @@
 // The checks that the shared file system under a path is mounted.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import {isOnGluster, mountPointOf} from '../../config/storage.ts';
-import type {Check} from '../../core/check.ts';
-import type {HostName} from '../../core/service.ts';
+import type {Check} from '../../base/core/check.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import {isOnGluster, mountPointOf} from '../../engine/config/storage.ts';
 
 /** Returns no check for a local path. Without `on`, the check runs on the step's own host. */
 export function mountChecks(config: ClusterConfig, path: string, on?: HostName): readonly Check[] {

@@ -1,11 +1,11 @@
 // Stages that prove a file system of the site instead of trusting its type: each controller writes, and the others read.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import {holdsSlurmState, isReadOnly, siteMountsOn} from '../../config/storage.ts';
-import type {SiteMount} from '../../config/storage-schema.ts';
-import type {Text} from '../../core/message.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import {holdsSlurmState, isReadOnly, siteMountsOn} from '../../engine/config/storage.ts';
+import type {SiteMount} from '../../engine/config/storage-schema.ts';
 import {shellProgram, verifyCommand} from '../command-operations.ts';
 import {hostnames} from '../hostnames.ts';
 import {type HostStep, inSequence, type PlanFragment, stageFragment} from '../plan-fragment.ts';

@@ -1,8 +1,8 @@
 // Starts a service that mounts file systems again after a failure. The volume and the site's mounts each have one.
 
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
 import {check, step} from '../step.ts';
 
 /** `name` is the unit without `.service`, and also the restart mark of its files. */

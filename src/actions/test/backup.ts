@@ -1,9 +1,9 @@
 // The backup scenario of `test`: one controller backs up all databases and restores them into a temporary server
 // outside the Galera cluster.
 
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {t} from '../../text/phrases.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {backupScript, backupTestDatabase} from '../mariadb/backup-files.ts';
 import {check} from '../step.ts';
 import {emptyScenario, type Scenario, stage, testStep} from './scenario.ts';

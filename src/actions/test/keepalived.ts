@@ -1,14 +1,14 @@
 // The VIP scenario of `test`. It checks that the VIP has one owner and is reachable, stops keepalived on the owner to
 // force a failover, and then moves the VIP back.
 
-import {vipOwners} from '../../cluster/keepalived.ts';
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Argv} from '../../core/argv.ts';
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Argv} from '../../base/core/argv.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {vipOwners} from '../../engine/cluster/keepalived.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {check, checkOn} from '../step.ts';
 import {emptyScenario, type Scenario, stage, testStep} from './scenario.ts';
 

@@ -1,8 +1,8 @@
 // The MariaDB scenario of `test`.
 
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {t} from '../../text/phrases.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {check} from '../step.ts';
 import {emptyScenario, type Scenario, stage, testStep} from './scenario.ts';
 

@@ -1,7 +1,7 @@
 // The Redis scenario of `test`.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import {t} from '../../text/phrases.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {redisTestSteps} from '../verify/redis-test.ts';
 import {emptyScenario, type Scenario, stage, stageId} from './scenario.ts';
 

@@ -1,15 +1,15 @@
 // A scenario of `test` consists of stages that test one service end to end, and stages that remove the test data.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Argv} from '../../core/argv.ts';
-import type {Check} from '../../core/check.ts';
-import type {Finding} from '../../core/finding.ts';
-import {concat, type Text} from '../../core/message.ts';
-import type {Stage, Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {managedServices} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Argv} from '../../base/core/argv.ts';
+import type {Check} from '../../base/core/check.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import {concat, type Text} from '../../base/core/message.ts';
+import type {Stage, Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {managedServices} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {step} from '../step.ts';
 
 /** The names that `--test` accepts. */

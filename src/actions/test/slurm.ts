@@ -1,9 +1,9 @@
 // The Slurm scenario of `test`: a job runs from every controller, and a job submitted on one is visible on all.
 
-import {controllersWith, slurmNodes} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {holdTestJob, runTestJob} from '../../core/test-job.ts';
-import {t} from '../../text/phrases.ts';
+import {holdTestJob, runTestJob} from '../../base/core/test-job.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith, slurmNodes} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {check} from '../step.ts';
 import {emptyScenario, type Scenario, stage, testStep} from './scenario.ts';

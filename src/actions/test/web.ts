@@ -1,16 +1,16 @@
 // The web scenario of `test`. It reaches every service through each controller's nginx and through the VIP, and then
 // runs a complete user session.
 
-import {controllersWith, slurmNodes} from '../../config/hosts.ts';
-import {canHaveFirstRoot} from '../../config/portal-storage.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {executablePath} from '../../core/executable-path.ts';
-import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
-import type {Text} from '../../core/message.ts';
-import type {Step} from '../../core/plan.ts';
-import {webServices} from '../../core/web/services.ts';
-import {testAccount} from '../../core/web/test-account.ts';
-import {t} from '../../text/phrases.ts';
+import {executablePath} from '../../base/core/executable-path.ts';
+import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../base/core/finding.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {Step} from '../../base/core/plan.ts';
+import {webServices} from '../../base/core/web/services.ts';
+import {testAccount} from '../../base/core/web/test-account.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith, slurmNodes} from '../../engine/config/hosts.ts';
+import {canHaveFirstRoot} from '../../engine/config/portal-storage.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {check} from '../step.ts';
 import {emptyScenario, type Scenario, stage, testStep} from './scenario.ts';
 

@@ -1,8 +1,8 @@
 // What `setup` adds to a host, and which of it `uninstall` removes. Paths and package names are shell patterns.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import {generatedSecretsDirectory} from '../../core/secret.ts';
-import {galeraTlsDirectory} from '../../core/written-files.ts';
+import {generatedSecretsDirectory} from '../../base/core/secret.ts';
+import {galeraTlsDirectory} from '../../base/core/written-files.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {scriptsDirectory, systemdDirectory} from '../web/paths.ts';
 

@@ -1,16 +1,16 @@
 // Plans `uninstall`, for the whole cluster or for one host that has left it. For such a host, the command
 // (cli/uninstall.ts) adds an entry to the configuration in memory, so that the host can be reached.
 
-import {isBuiltByOthers} from '../../cluster/ownership.ts';
-import {controllerNamed, hostNamed} from '../../config/hosts.ts';
-import {isWithin, siteMounts} from '../../config/storage.ts';
-import type {ActionInput} from '../../core/action-form.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {EvidenceTable, PlanResult} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {shortName} from '../../core/short-name.ts';
-import {compressHostlist} from '../../core/slurm-hostlist.ts';
-import {t} from '../../text/phrases.ts';
+import type {ActionInput} from '../../base/core/action-form.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {EvidenceTable, PlanResult} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {shortName} from '../../base/core/short-name.ts';
+import {compressHostlist} from '../../base/core/slurm-hostlist.ts';
+import {t} from '../../base/text/phrases.ts';
+import {isBuiltByOthers} from '../../engine/cluster/ownership.ts';
+import {controllerNamed, hostNamed} from '../../engine/config/hosts.ts';
+import {isWithin, siteMounts} from '../../engine/config/storage.ts';
 import type {ActionContext} from '../action.ts';
 import {criticalFinding} from '../common-findings.ts';
 import {hostnames} from '../hostnames.ts';

@@ -1,13 +1,13 @@
 // The stages of `uninstall`. plan.ts gives their order.
 
-import {controllerNamed} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {type Argv, script} from '../../core/argv.ts';
-import type {ExecOperation} from '../../core/operation.ts';
-import type {HostName} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {mariadbDefaultsFile} from '../../core/written-files.ts';
-import {t} from '../../text/phrases.ts';
+import {type Argv, script} from '../../base/core/argv.ts';
+import type {ExecOperation} from '../../base/core/operation.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {mariadbDefaultsFile} from '../../base/core/written-files.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllerNamed} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {exitsZero, idempotentProgram, shellProgram, verifyCommand} from '../command-operations.ts';
 import {hostsFiles} from '../host/deploy-hosts-file.ts';
 import {arbitratorGroup} from '../mariadb/tls.ts';

@@ -1,10 +1,10 @@
 // Plans `upgrade`. It takes several runs. Each is planned from the progress markers that the earlier runs left on the
 // hosts, so the upgrade can resume after any failure.
 
-import type {ActionInput} from '../../core/action-form.ts';
-import {findDistribution, releaseBefore} from '../../core/distribution.ts';
-import type {PlanResult} from '../../core/plan.ts';
-import {t} from '../../text/phrases.ts';
+import type {ActionInput} from '../../base/core/action-form.ts';
+import {findDistribution, releaseBefore} from '../../base/core/distribution.ts';
+import type {PlanResult} from '../../base/core/plan.ts';
+import {t} from '../../base/text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {inputError} from '../input-validation.ts';
 import {platformRefusals} from '../platform-findings.ts';

@@ -1,14 +1,14 @@
 // The planning context of a release upgrade, and the facts that its parts derive from it.
 
-import {accountingHosts, controllersWith, slurmClusterName} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Argv} from '../../core/argv.ts';
-import type {Versions} from '../../core/capabilities.ts';
-import {findDistribution} from '../../core/distribution.ts';
-import {displayVersion} from '../../core/package-version.ts';
-import type {EvidenceTable} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Argv} from '../../base/core/argv.ts';
+import type {Versions} from '../../base/core/capabilities.ts';
+import {findDistribution} from '../../base/core/distribution.ts';
+import {displayVersion} from '../../base/core/package-version.ts';
+import type {EvidenceTable} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import {accountingHosts, controllersWith, slurmClusterName} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {ActionContext} from '../action.ts';
 import {shellProgram} from '../command-operations.ts';
 import {distributionOn} from '../platform.ts';

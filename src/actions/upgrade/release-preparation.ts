@@ -1,7 +1,7 @@
 // The stages that run before a release upgrade stops the cluster: backup, heal, and closing the Slurm partitions.
 
-import {accountingHosts} from '../../config/hosts.ts';
-import {t} from '../../text/phrases.ts';
+import {t} from '../../base/text/phrases.ts';
+import {accountingHosts} from '../../engine/config/hosts.ts';
 import {runAlways, shellProgram, waitOnly} from '../command-operations.ts';
 import {brickOwners} from '../glusterfs/volume-shape.ts';
 import {hostnames} from '../hostnames.ts';

@@ -1,10 +1,10 @@
 // The conditions that must hold before a release upgrade begins.
 
-import {controllersWith} from '../../config/hosts.ts';
-import {findDistribution} from '../../core/distribution.ts';
-import type {Finding} from '../../core/finding.ts';
-import {readingValue} from '../../core/reading.ts';
-import {slurmSeries, slurmSuccessors} from '../../core/upgrade-compatibility.ts';
+import {findDistribution} from '../../base/core/distribution.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import {slurmSeries, slurmSuccessors} from '../../base/core/upgrade-compatibility.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
 import {criticalFinding} from '../common-findings.ts';
 import {syncedControllers} from '../mariadb/backup-steps.ts';
 import {allPhases, planSetup} from '../setup.ts';

@@ -1,11 +1,11 @@
 // The last run of a release upgrade. It starts the cluster on the new release with the plan of `setup`, and converts
 // the data on the way.
 
-import {accountingHosts, controllersWith, hasSlurmLease} from '../../config/hosts.ts';
-import type {Text} from '../../core/message.ts';
-import type {PlanResult} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {PlanResult} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import {accountingHosts, controllersWith, hasSlurmLease} from '../../engine/config/hosts.ts';
 import {shellProgram, verifyCommand} from '../command-operations.ts';
 import {extendSetup} from '../extension-points.ts';
 import {hostnames} from '../hostnames.ts';

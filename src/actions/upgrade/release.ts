@@ -1,14 +1,14 @@
 // Plans the upgrade to the distribution's next release. The whole cluster stops, because two Slurm versions cannot
 // share their state, and not all MariaDB versions can share a Galera cluster.
 
-import {controllerNamed} from '../../config/hosts.ts';
-import {releaseBefore} from '../../core/distribution.ts';
-import {amendFinding, type Finding} from '../../core/finding.ts';
-import type {PlanResult} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {compressHostlist} from '../../core/slurm-hostlist.ts';
-import {slurmSuccessors} from '../../core/upgrade-compatibility.ts';
-import {t} from '../../text/phrases.ts';
+import {releaseBefore} from '../../base/core/distribution.ts';
+import {amendFinding, type Finding} from '../../base/core/finding.ts';
+import type {PlanResult} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {compressHostlist} from '../../base/core/slurm-hostlist.ts';
+import {slurmSuccessors} from '../../base/core/upgrade-compatibility.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllerNamed} from '../../engine/config/hosts.ts';
 import {idempotentProgram, shellProgram} from '../command-operations.ts';
 import {criticalFinding, notTriedYet} from '../common-findings.ts';
 import {unmountStep} from '../glusterfs/stop.ts';

@@ -1,12 +1,12 @@
 // Restarts the daemons that keep running during an upgrade. Packages are installed with restarts forbidden, so these
 // would otherwise run their old version until the next boot.
 
-import {controllerNamed, hasSlurmLease, leaseVoters} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {type Argv, script} from '../../core/argv.ts';
-import type {HostName} from '../../core/service.ts';
-import {leaseUnits} from '../../core/slurm-lease.ts';
-import {t} from '../../text/phrases.ts';
+import {type Argv, script} from '../../base/core/argv.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {leaseUnits} from '../../base/core/slurm-lease.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllerNamed, hasSlurmLease, leaseVoters} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {runAlways, waitOnly} from '../command-operations.ts';
 import {type HostStep, noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {runOnce} from '../progress-markers.ts';

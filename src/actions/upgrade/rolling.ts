@@ -1,14 +1,14 @@
 // Upgrades the packages within the current release, one controller at a time, and then on the compute nodes.
 
-import {slurmNodes} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {EvidenceTable, Plan, PlanResult} from '../../core/plan.ts';
-import {readingValue} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
-import {compressHostlist, expandHostlist} from '../../core/slurm-hostlist.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {slurmSeries} from '../../core/upgrade-compatibility.ts';
-import {t} from '../../text/phrases.ts';
+import type {EvidenceTable, Plan, PlanResult} from '../../base/core/plan.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {compressHostlist, expandHostlist} from '../../base/core/slurm-hostlist.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {slurmSeries} from '../../base/core/upgrade-compatibility.ts';
+import {t} from '../../base/text/phrases.ts';
+import {slurmNodes} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {ActionContext} from '../action.ts';
 import {hostnames} from '../hostnames.ts';
 import {planMaintenance} from '../maintenance.ts';

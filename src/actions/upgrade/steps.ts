@@ -1,8 +1,8 @@
 // Steps that package upgrades and release upgrades share.
 
-import type {PackageOperation} from '../../core/operation.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {PackageOperation} from '../../base/core/operation.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {planClusterBackup} from '../archive/backup.ts';
 import {runAlways, shellProgram, verifyCommand} from '../command-operations.ts';

@@ -1,10 +1,10 @@
 // The end-to-end test of Redis, shared by phase 7 and `test`.
 
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Check} from '../../core/check.ts';
-import type {Step} from '../../core/plan.ts';
-import {t} from '../../text/phrases.ts';
+import type {Check} from '../../base/core/check.ts';
+import type {Step} from '../../base/core/plan.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {waitOnly} from '../command-operations.ts';
 import {slotRange} from '../redis/cluster-create.ts';
 import {check, step} from '../step.ts';

@@ -1,15 +1,15 @@
 // End-to-end tests of the volume, MariaDB, Slurm and the VIP: something is done on one controller and observed on the
 // others.
 
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
-import type {Argv} from '../../core/argv.ts';
-import type {Check} from '../../core/check.ts';
-import type {Text} from '../../core/message.ts';
-import type {Step} from '../../core/plan.ts';
-import type {HostName, ManagedService} from '../../core/service.ts';
-import {runTestJob} from '../../core/test-job.ts';
-import {t} from '../../text/phrases.ts';
+import type {Argv} from '../../base/core/argv.ts';
+import type {Check} from '../../base/core/check.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName, ManagedService} from '../../base/core/service.ts';
+import {runTestJob} from '../../base/core/test-job.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig, ComputeNodeConfig} from '../../engine/config/schema.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {nodesUsableTimeoutMs} from '../slurm/ping-interval.ts';
 import {check, step} from '../step.ts';

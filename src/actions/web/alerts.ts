@@ -1,14 +1,14 @@
 // Plans `test-alerts` and `silence`, which act on the alerts that the controllers send.
 
-import {controllerNamed, observersOf} from '../../config/hosts.ts';
-import type {ActionInput} from '../../core/action-form.ts';
-import {script} from '../../core/argv.ts';
-import {executablePath} from '../../core/executable-path.ts';
-import type {Text} from '../../core/message.ts';
-import type {PlanResult} from '../../core/plan.ts';
-import {readingOf} from '../../core/snapshot.ts';
-import {silencesDirectory} from '../../core/web/services.ts';
-import {t} from '../../text/phrases.ts';
+import type {ActionInput} from '../../base/core/action-form.ts';
+import {script} from '../../base/core/argv.ts';
+import {executablePath} from '../../base/core/executable-path.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {PlanResult} from '../../base/core/plan.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import {silencesDirectory} from '../../base/core/web/services.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllerNamed, observersOf} from '../../engine/config/hosts.ts';
 import type {ActionContext} from '../action.ts';
 import {neverSkip} from '../command-operations.ts';
 import {inputError} from '../input-validation.ts';

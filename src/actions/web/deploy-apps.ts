@@ -2,16 +2,16 @@
 // node's software inventory.
 
 import {programText} from '../../assets.ts';
-import {controllersWith} from '../../config/hosts.ts';
-import {appsParent} from '../../config/portal-storage.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {siteMountOf} from '../../config/storage.ts';
-import type {Stage, Step} from '../../core/plan.ts';
-import type {Content} from '../../core/secret.ts';
-import type {HostName} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {appDirectories, appPackages, sessionPackages} from '../../core/web/apps.ts';
-import {t} from '../../text/phrases.ts';
+import type {Stage, Step} from '../../base/core/plan.ts';
+import type {Content} from '../../base/core/secret.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {appDirectories, appPackages, sessionPackages} from '../../base/core/web/apps.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import {appsParent} from '../../engine/config/portal-storage.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import {siteMountOf} from '../../engine/config/storage.ts';
 import {idempotentProgram} from '../command-operations.ts';
 import type {RootFile} from '../file-steps.ts';
 import {directoryStep, filesStep} from '../file-steps.ts';

@@ -1,13 +1,13 @@
 // Deploys the TLS certificate of nginx: the script that creates, copies or requests it, and the timer that renews it.
 
-import {controllersWith} from '../../config/hosts.ts';
-import {certificateNames} from '../../config/portal-names.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Step} from '../../core/plan.ts';
-import {quote} from '../../core/quoting.ts';
-import type {Content} from '../../core/secret.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Step} from '../../base/core/plan.ts';
+import {quote} from '../../base/core/quoting.ts';
+import type {Content} from '../../base/core/secret.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import {certificateNames} from '../../engine/config/portal-names.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {exitsZero, verifyCommand} from '../command-operations.ts';
 import {directoryStep, type RootFile} from '../file-steps.ts';
 import {render} from '../render.ts';

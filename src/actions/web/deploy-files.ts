@@ -1,13 +1,13 @@
 // What a controller needs before any web service starts: the account, directories, executable, settings and secrets.
 
-import {controllersWith} from '../../config/hosts.ts';
-import {publicConfigPath, publicConfigText} from '../../config/public-config.ts';
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Step} from '../../core/plan.ts';
-import type {SecretRef} from '../../core/secret.ts';
-import type {HostName} from '../../core/service.ts';
-import {type CredentialName, unsetCredential} from '../../core/web/services.ts';
-import {t} from '../../text/phrases.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {SecretRef} from '../../base/core/secret.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {type CredentialName, unsetCredential} from '../../base/core/web/services.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import {publicConfigPath, publicConfigText} from '../../engine/config/public-config.ts';
+import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import type {RootFile} from '../file-steps.ts';
 import {directoryStep} from '../file-steps.ts';
 import {programStep} from '../program-step.ts';

@@ -1,14 +1,14 @@
 // Deploys Grafana on controllers whose package sources offer it. It shows the local Prometheus data on a dashboard
 // generated from the metrics table.
 
-import {controllersWith} from '../../config/hosts.ts';
-import {siteNames} from '../../config/portal-names.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import {siteNames} from '../../engine/config/portal-names.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {exitsZero} from '../command-operations.ts';
 import {directoryStep, filesStep, type RootFile, writeStep} from '../file-steps.ts';
 import {surveyOf} from '../platform.ts';

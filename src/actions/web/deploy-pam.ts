@@ -1,7 +1,7 @@
 // What a controller needs for sign-in through PAM: the helper, its unit and the PAM service.
 
 import {programText} from '../../assets.ts';
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
+import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import type {RootFile} from '../file-steps.ts';
 import {render} from '../render.ts';
 import {scriptsDirectory, settingsDirectory, systemdDirectory} from './paths.ts';

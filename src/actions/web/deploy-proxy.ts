@@ -1,15 +1,15 @@
 // Deploys nginx as the reverse proxy for the web services of all controllers.
 
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Text} from '../../core/message.ts';
-import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {appPortRanges, formatPortRange} from '../../core/web/app-ports.ts';
-import {maxBodyBytesByService, webServices} from '../../core/web/services.ts';
-import {nginxSiteFile} from '../../core/written-files.ts';
-import {t} from '../../text/phrases.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {appPortRanges, formatPortRange} from '../../base/core/web/app-ports.ts';
+import {maxBodyBytesByService, webServices} from '../../base/core/web/services.ts';
+import {nginxSiteFile} from '../../base/core/written-files.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import type {RootFile} from '../file-steps.ts';
 import {allHostsSupport} from '../platform.ts';
 import {render} from '../render.ts';

@@ -1,13 +1,13 @@
 // The systemd units of the web services and their helpers on one controller, and the steps that start and restart them.
 
-import {otherPortalMounts, portalMount} from '../../config/portal-storage.ts';
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import {isWithin, siteMounts} from '../../config/storage.ts';
-import type {Check} from '../../core/check.ts';
-import {executablePath} from '../../core/executable-path.ts';
-import type {Step} from '../../core/plan.ts';
-import {type CredentialName, type WebServiceName, webServices} from '../../core/web/services.ts';
-import {t} from '../../text/phrases.ts';
+import type {Check} from '../../base/core/check.ts';
+import {executablePath} from '../../base/core/executable-path.ts';
+import type {Step} from '../../base/core/plan.ts';
+import {type CredentialName, type WebServiceName, webServices} from '../../base/core/web/services.ts';
+import {t} from '../../base/text/phrases.ts';
+import {otherPortalMounts, portalMount} from '../../engine/config/portal-storage.ts';
+import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
+import {isWithin, siteMounts} from '../../engine/config/storage.ts';
 import type {RootFile} from '../file-steps.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';

@@ -1,15 +1,15 @@
 // Phase 6 deploys the web services behind nginx on every controller. They all run from the hpcha-tui executable.
 
-import {controllersWith, observersOf} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Stage, Step} from '../../core/plan.ts';
-import {serviceTable} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {withheldAppFindings} from '../../core/web/app-isolation.ts';
-import {sessionPackages} from '../../core/web/apps.ts';
-import {webServices} from '../../core/web/services.ts';
-import {word} from '../../text/cells.ts';
-import {t} from '../../text/phrases.ts';
+import type {Stage, Step} from '../../base/core/plan.ts';
+import {serviceTable} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {withheldAppFindings} from '../../base/core/web/app-isolation.ts';
+import {sessionPackages} from '../../base/core/web/apps.ts';
+import {webServices} from '../../base/core/web/services.ts';
+import {word} from '../../base/text/cells.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith, observersOf} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {waitOnly} from '../command-operations.ts';
 import {filesStep, writeStep} from '../file-steps.ts';
 import {packageStep} from '../package-step.ts';

@@ -1,10 +1,10 @@
 // Creates the portal's first administrator, once, with a password that only the operator sees.
 
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {executablePath} from '../../core/executable-path.ts';
-import type {Step} from '../../core/plan.ts';
-import {t} from '../../text/phrases.ts';
+import {executablePath} from '../../base/core/executable-path.ts';
+import type {Step} from '../../base/core/plan.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {step} from '../step.ts';
 
 /**

@@ -1,11 +1,11 @@
 // Stops the web services. nginx stops first, so that browsers get an error immediately. The services, their helpers and
 // Prometheus follow.
 
-import {controllersWith, observersOf} from '../../config/hosts.ts';
-import type {Stage, Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import {readingOf} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Stage, Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith, observersOf} from '../../engine/config/hosts.ts';
 import type {ActionContext} from '../action.ts';
 import {hostnames} from '../hostnames.ts';
 import {restoreMarkerStep} from '../keepalived/portal-check.ts';

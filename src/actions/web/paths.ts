@@ -1,6 +1,6 @@
 // The paths, units and ports of the web services on a controller (docs/development/web-services.md).
 
-import type {WebServiceName} from '../../core/web/services.ts';
+import type {WebServiceName} from '../../base/core/web/services.ts';
 
 export const scriptsDirectory = '/usr/local/lib/hpcha';
 export const settingsDirectory = '/etc/hpcha/web';

@@ -1,14 +1,14 @@
 // Plans `reset-web-password`. A portal user gets a one-time password, which is shown to the operator and never stored.
 
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {executablePath} from '../../core/executable-path.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {PlanResult} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
-import type {ProbeId, Snapshot} from '../../core/snapshot.ts';
-import {readingOf} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import {executablePath} from '../../base/core/executable-path.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {PlanResult} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {ProbeId, Snapshot} from '../../base/core/snapshot.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {ActionContext} from '../action.ts';
 import {neverSkip} from '../command-operations.ts';
 import {check, step} from '../step.ts';
@@ -21,7 +21,7 @@ export const resetNeeds: readonly ProbeId[] = ['reach', 'mariadb', 'web'];
 export const newPasswordSecret = 'once.web_password';
 
 /**
- * The user names that Auth accepts (src/web/auth/user.ts). None starts with a dash, so none can be mistaken for a flag.
+ * The user names that Auth accepts (src/portal/auth/user.ts). None starts with a dash, so none can be mistaken for a flag.
  */
 const userName = /^[a-z0-9][a-z0-9._@-]{0,63}$/;
 

@@ -1,14 +1,14 @@
 // Builds web.json, the settings of the web services on one controller. It contains no secret. Its schema is in
-// src/web/settings.ts.
+// src/portal/settings.ts.
 
-import {controllersWith, slurmNodes} from '../../config/hosts.ts';
-import {replicationAddress} from '../../config/networks.ts';
-import {siteAddresses, siteNames} from '../../config/portal-names.ts';
-import {appsParent, otherPortalMounts, portalMount, portalRoots} from '../../config/portal-storage.ts';
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Content} from '../../core/secret.ts';
-import {compressHostlist} from '../../core/slurm-hostlist.ts';
-import {defaultSessionPorts, formatPortRange} from '../../core/web/app-ports.ts';
+import type {Content} from '../../base/core/secret.ts';
+import {compressHostlist} from '../../base/core/slurm-hostlist.ts';
+import {defaultSessionPorts, formatPortRange} from '../../base/core/web/app-ports.ts';
+import {controllersWith, slurmNodes} from '../../engine/config/hosts.ts';
+import {replicationAddress} from '../../engine/config/networks.ts';
+import {siteAddresses, siteNames} from '../../engine/config/portal-names.ts';
+import {appsParent, otherPortalMounts, portalMount, portalRoots} from '../../engine/config/portal-storage.ts';
+import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {textWithSecrets} from '../render.ts';
 import {tokenSecret} from '../secret-refs.ts';
 import {slurmPaths} from '../slurm/paths.ts';

@@ -1,7 +1,7 @@
 // Starts the web services, nginx and Prometheus for `start --degraded`.
 
-import {controllersWith, observersOf} from '../../config/hosts.ts';
-import {t} from '../../text/phrases.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllersWith, observersOf} from '../../engine/config/hosts.ts';
 import {type PlanFragment, stageFragment, unassignedStage} from '../plan-fragment.ts';
 import {among, type StartContext, startUnit} from '../start-part.ts';
 import {startHelpersStep, startSteps} from './deploy-units.ts';

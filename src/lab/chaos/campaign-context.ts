@@ -1,7 +1,7 @@
 // What every part of a running campaign works with, and how it runs commands on the lab's machines.
 
 import {programText} from '../../assets.ts';
-import {HpchaError, isHpchaError} from '../../core/error.ts';
+import {HpchaError, isHpchaError} from '../../base/core/error.ts';
 import {hostOf, inHost, isOn, type LabContext} from '../context.ts';
 import {attempt, lastLines, type Outcome} from '../run-program.ts';
 import {waitUntil} from '../wait-until.ts';

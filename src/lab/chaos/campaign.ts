@@ -1,6 +1,6 @@
 // One campaign from start to end: load, episodes, recoveries, and the final reading.
 
-import {HpchaError} from '../../core/error.ts';
+import {HpchaError} from '../../base/core/error.ts';
 import {powerOn} from '../boot.ts';
 import {allHosts, type Campaign, holdsWithin, uninterruptible} from './campaign-context.ts';
 import {readFinalState} from './final-state.ts';

@@ -1,6 +1,6 @@
 // Reads back what the load wrote, and releases a sample of the held jobs.
 
-import {comparisonCommand, comparisonExitCodes} from '../../core/galera-comparison.ts';
+import {comparisonCommand, comparisonExitCodes} from '../../base/core/galera-comparison.ts';
 import {
   allHosts,
   asUser,

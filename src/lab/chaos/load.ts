@@ -4,7 +4,7 @@ import {spawn} from 'node:child_process';
 import {Socket} from 'node:net';
 import {createInterface} from 'node:readline';
 import {programText} from '../../assets.ts';
-import {HpchaError} from '../../core/error.ts';
+import {HpchaError} from '../../base/core/error.ts';
 import {hostOf} from '../context.ts';
 import {lastLines, searchPath} from '../run-program.ts';
 import {

@@ -1,6 +1,6 @@
 // The job that runs throughout a campaign and must survive every fault that spares its node.
 
-import {HpchaError} from '../../core/error.ts';
+import {HpchaError} from '../../base/core/error.ts';
 import {
   asUser,
   attemptOn,

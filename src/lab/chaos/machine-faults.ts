@@ -3,7 +3,7 @@
 import {writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import {programText} from '../../assets.ts';
-import {HpchaError} from '../../core/error.ts';
+import {HpchaError} from '../../base/core/error.ts';
 import {hostOf} from '../context.ts';
 import {fileExists} from '../missing.ts';
 import {asUser, attemptOn, type Campaign, failureOf, holdsWithin, LOCAL_DIRECTORY, runOn} from './campaign-context.ts';

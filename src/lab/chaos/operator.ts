@@ -1,7 +1,7 @@
 // Runs a command of the product as an operator does: the dry run first, then the confirmed run.
 
 import * as z from 'zod';
-import {isHpchaError} from '../../core/error.ts';
+import {isHpchaError} from '../../base/core/error.ts';
 import {attempt, type Outcome} from '../run-program.ts';
 import {type Campaign, failureOf} from './campaign-context.ts';
 

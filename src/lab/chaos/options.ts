@@ -1,6 +1,6 @@
 // The flags of `lab chaos`, and the schedule that they select.
 
-import {HpchaError} from '../../core/error.ts';
+import {HpchaError} from '../../base/core/error.ts';
 import {partialSchedule, randomSchedule} from './random-schedule.ts';
 import {SCENARIO_NAMES, type ScenarioName, scenarioSchedule} from './scenarios.ts';
 import type {Schedule} from './schedule.ts';

@@ -1,6 +1,6 @@
 // Waits for the cluster to recover, and runs the one command that `status` names if it does not.
 
-import {remedyCommand} from '../../core/remedy.ts';
+import {remedyCommand} from '../../base/core/remedy.ts';
 import {allHosts, type Campaign, holdsWithin} from './campaign-context.ts';
 import {USER_OPERATIONS} from './checks/verdict.ts';
 import type {OperationKind, Recovery} from './history.ts';

@@ -3,7 +3,7 @@
 import {createInterface} from 'node:readline';
 import {execa} from 'execa';
 import * as z from 'zod';
-import {HpchaError} from '../../core/error.ts';
+import {HpchaError} from '../../base/core/error.ts';
 import {lastLines} from '../run-program.ts';
 import type {Campaign} from './campaign-context.ts';
 

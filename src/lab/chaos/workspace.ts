@@ -1,7 +1,7 @@
 // What a campaign keeps on the cluster: a table, a Redis set, a shared directory, jobs and a log of job starts.
 
 import {dirname} from 'node:path';
-import {HpchaError} from '../../core/error.ts';
+import {HpchaError} from '../../base/core/error.ts';
 import {
   allHosts,
   type Campaign,

@@ -1,13 +1,13 @@
 // Determines which bricks are online, also when the volume reading is incomplete, outdated or missing.
 
-import {presenceFromPeers} from '../../cluster/presence.ts';
-import {brickControllers} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {GlusterVolumeFacts} from '../../core/facts/gluster.ts';
-import {readingValue} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {readingOf} from '../../core/snapshot.ts';
+import type {GlusterVolumeFacts} from '../../base/core/facts/gluster.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import {presenceFromPeers} from '../../engine/cluster/presence.ts';
+import {brickControllers} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {JudgeInput} from '../judge-types.ts';
 import {withIndexCounts} from './heal-backlog.ts';
 

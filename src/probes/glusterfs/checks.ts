@@ -1,14 +1,14 @@
 // The GlusterFS checks that plans may name: the pool, the volume layout, its bricks and pending heals.
 
 import {programText} from '../../assets.ts';
-import type {Argv} from '../../core/argv.ts';
-import {largeHealBacklog} from '../../core/brick-comparison.ts';
-import type {CheckResult} from '../../core/check.ts';
-import {isHpchaError} from '../../core/error.ts';
-import type {Text} from '../../core/message.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
-import type {CheckContext} from '../../transport/host.ts';
+import type {Argv} from '../../base/core/argv.ts';
+import {largeHealBacklog} from '../../base/core/brick-comparison.ts';
+import type {CheckResult} from '../../base/core/check.ts';
+import {isHpchaError} from '../../base/core/error.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {CheckContext} from '../../engine/transport/host.ts';
 import {type CheckGroup, holds, listArg, no, numberArg, textArg, unknown, yes} from '../check-group.ts';
 import {inspect} from '../host/checks.ts';
 import {largestHealCount} from './heal-backlog.ts';

@@ -1,9 +1,9 @@
 // Parses the XML output of the gluster command into a generic tree.
 
 import {XMLParser} from 'fast-xml-parser';
-import {HpchaError} from '../../core/error.ts';
-import {reportsGlusterLock} from '../../core/gluster-lock.ts';
-import {t} from '../../text/phrases.ts';
+import {HpchaError} from '../../base/core/error.ts';
+import {reportsGlusterLock} from '../../base/core/gluster-lock.ts';
+import {t} from '../../base/text/phrases.ts';
 
 /** An XML element with its children by name. Every child is stored in a list, even if it occurs only once. */
 export type XmlNode = {readonly [name: string]: readonly (XmlNode | string)[]};

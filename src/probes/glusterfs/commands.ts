@@ -1,8 +1,8 @@
 // The read commands for GlusterFS. Commands that touch the mount may hang, so each of them runs separately.
 
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {ReadCommand} from '../../core/read-command.ts';
+import type {ReadCommand} from '../../base/core/read-command.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {defineCommand} from '../read-kit.ts';
 import {unitShowCommand} from '../units.ts';
 import {repairReportFile, uptimeFile} from './repair-report.ts';

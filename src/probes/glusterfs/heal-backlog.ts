@@ -1,11 +1,11 @@
 // Decides when pending heals are counted instead of listed. A listing (`heal info`) locks and examines every entry on
 // all bricks, and so slows self-heal about tenfold. Counting the index only reads a directory.
 
-import {largeHealBacklog} from '../../core/brick-comparison.ts';
-import type {GlusterBrickFacts, GlusterFacts} from '../../core/facts/gluster.ts';
-import {type Reading, readingValue} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
-import {readingOf, type Snapshot} from '../../core/snapshot.ts';
+import {largeHealBacklog} from '../../base/core/brick-comparison.ts';
+import type {GlusterBrickFacts, GlusterFacts} from '../../base/core/facts/gluster.ts';
+import {type Reading, readingValue} from '../../base/core/reading.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {readingOf, type Snapshot} from '../../base/core/snapshot.ts';
 
 type Readings = Readonly<Partial<Record<HostName, Reading<GlusterFacts>>>>;
 

@@ -1,8 +1,8 @@
 // Infers from the bricks' own indexes that no heal is pending. It can only confirm health; counting needs glfsheal.
 
-import type {GlusterFacts} from '../../core/facts/gluster.ts';
-import type {Instant, Reading} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
+import type {GlusterFacts} from '../../base/core/facts/gluster.ts';
+import type {Instant, Reading} from '../../base/core/reading.ts';
+import type {HostName} from '../../base/core/service.ts';
 import type {ClusterProbeContext, OwnReports} from '../probe.ts';
 import type {HealCounts, VolumeInfo} from './parse.ts';
 import {hostNamer} from './parse.ts';

@@ -1,9 +1,9 @@
 // Infers a healthy pool from glusterd's files and open connections, which is much cheaper than querying glusterd. It
 // can only confirm health; anything else needs the real query.
 
-import {addressesOf, controllerNamed} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {GlusterPeerFacts} from '../../core/facts/gluster.ts';
+import type {GlusterPeerFacts} from '../../base/core/facts/gluster.ts';
+import {addressesOf, controllerNamed} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 
 /** GD_FRIEND_STATE_BEFRIENDED, the only state in which a peer is a full member. */
 const befriended = '3';

@@ -1,13 +1,13 @@
 // Judges one controller's Gluster daemons and mount. A hung or missing mount stops Slurm
 // (docs/development/services.md#gluster-mount).
 
-import {mountFault} from '../../cluster/gluster-mount.ts';
-import type {GlusterFacts} from '../../core/facts/gluster.ts';
-import type {Finding, FindingCode, FindingParams} from '../../core/finding.ts';
-import {asFinding} from '../../core/finding.ts';
-import type {HostName} from '../../core/service.ts';
-import {isRunning} from '../../core/service.ts';
-import {readingOf} from '../../core/snapshot.ts';
+import type {GlusterFacts} from '../../base/core/facts/gluster.ts';
+import type {Finding, FindingCode, FindingParams} from '../../base/core/finding.ts';
+import {asFinding} from '../../base/core/finding.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {isRunning} from '../../base/core/service.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import {mountFault} from '../../engine/cluster/gluster-mount.ts';
 import type {JudgeInput} from '../judge-types.ts';
 
 /** The write check runs every 10 s and may take 5 s. This threshold means that three checks were missed. */

@@ -1,12 +1,12 @@
 // Judges the Gluster pool: asymmetric or missing connections between peers, and rejected peers.
 
-import type {Pair, PeerMatrix} from '../../cluster/gluster-peers.ts';
-import {areDisconnected, isAsymmetric, pairsOf, peerMatrix} from '../../cluster/gluster-peers.ts';
-import {controllersWith} from '../../config/hosts.ts';
-import type {CodeWith, Finding} from '../../core/finding.ts';
-import {asFinding} from '../../core/finding.ts';
-import type {HostName} from '../../core/service.ts';
-import {readingOf} from '../../core/snapshot.ts';
+import type {CodeWith, Finding} from '../../base/core/finding.ts';
+import {asFinding} from '../../base/core/finding.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import type {Pair, PeerMatrix} from '../../engine/cluster/gluster-peers.ts';
+import {areDisconnected, isAsymmetric, pairsOf, peerMatrix} from '../../engine/cluster/gluster-peers.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
 import {confirmation} from '../debounce.ts';
 import type {JudgeInput} from '../judge-types.ts';
 

@@ -1,12 +1,12 @@
 // Judges the reports of the automatic repair on the controllers. Gluster's own counts do not show these entries.
 
-import {controllersWith} from '../../config/hosts.ts';
-import {differingFile, repairedFile} from '../../core/brick-comparison.ts';
-import type {GlusterRepairFacts} from '../../core/facts/gluster.ts';
-import {asFinding, type Finding} from '../../core/finding.ts';
-import {readingValue} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
-import {readingOf} from '../../core/snapshot.ts';
+import {differingFile, repairedFile} from '../../base/core/brick-comparison.ts';
+import type {GlusterRepairFacts} from '../../base/core/facts/gluster.ts';
+import {asFinding, type Finding} from '../../base/core/finding.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
 import type {JudgeInput} from '../judge-types.ts';
 import {repairReportFile} from './repair-report.ts';
 

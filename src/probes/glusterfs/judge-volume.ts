@@ -1,16 +1,16 @@
 // Judges the volume as one observer reported it: bricks, quorum, heals, split-brain and options
 // (docs/development/services.md#gluster-quorum).
 
-import {brickSets, hasQuorum, usesServerQuorum} from '../../cluster/glusterfs.ts';
-import {presenceFromPeers} from '../../cluster/presence.ts';
-import {brickControllers, controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Evidence, Finding, FindingCode, FindingParams} from '../../core/finding.ts';
-import {amendFinding, asFinding} from '../../core/finding.ts';
-import type {FindingLevel} from '../../core/level.ts';
-import {readingValue} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
-import {readingOf} from '../../core/snapshot.ts';
+import type {Evidence, Finding, FindingCode, FindingParams} from '../../base/core/finding.ts';
+import {amendFinding, asFinding} from '../../base/core/finding.ts';
+import type {FindingLevel} from '../../base/core/level.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import {brickSets, hasQuorum, usesServerQuorum} from '../../engine/cluster/glusterfs.ts';
+import {presenceFromPeers} from '../../engine/cluster/presence.ts';
+import {brickControllers, controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {LostReading} from '../cells.ts';
 import {confirmation} from '../debounce.ts';
 import type {JudgeInput} from '../judge-types.ts';

@@ -1,16 +1,16 @@
 // Judges GlusterFS: the pool from every controller, the volume from one observer, and each mount separately
 // (docs/development/services.md#gluster-thresholds).
 
-import {controllersWith} from '../../config/hosts.ts';
-import type {GlusterFacts} from '../../core/facts/gluster.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {Message} from '../../core/message.ts';
-import {readingValue} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
-import {isRunning} from '../../core/service.ts';
-import {readingOf} from '../../core/snapshot.ts';
-import type {Cell} from '../../core/verdict.ts';
-import {joined, word} from '../../text/cells.ts';
+import type {GlusterFacts} from '../../base/core/facts/gluster.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {Message} from '../../base/core/message.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {isRunning} from '../../base/core/service.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import type {Cell} from '../../base/core/verdict.ts';
+import {joined, word} from '../../base/text/cells.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
 import {lostCell, noneCell} from '../cells.ts';
 import type {JudgeInput, ServiceJudgement} from '../judge-types.ts';
 import {inactiveServiceLine, serviceJudgement, worstLevelOn} from '../service-judgement.ts';

@@ -1,7 +1,7 @@
 // Parses a controller's mounts, fstab, Gluster identity, processes and heal index.
 
 import {posix} from 'node:path';
-import type {GlusterFacts} from '../../core/facts/gluster.ts';
+import type {GlusterFacts} from '../../base/core/facts/gluster.ts';
 
 /** Returns the last entry of /proc/mounts for the path, because a later mount hides an earlier one. */
 export function mountAt(lines: readonly string[], path: string): GlusterFacts['mount'] {

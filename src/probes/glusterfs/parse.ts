@@ -1,11 +1,11 @@
 // Parses the pool list, volume info, volume status and heal summary, and combines them into the facts of a volume.
 
-import {controllerNamed} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {HpchaError} from '../../core/error.ts';
-import type {GlusterBrickFacts, GlusterPeerFacts, GlusterVolumeFacts} from '../../core/facts/gluster.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import {HpchaError} from '../../base/core/error.ts';
+import type {GlusterBrickFacts, GlusterPeerFacts, GlusterVolumeFacts} from '../../base/core/facts/gluster.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllerNamed} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {linesByFile} from '../read-kit.ts';
 import type {XmlNode} from './cli-xml.ts';
 import {child, childCount, children, childText, parseCliOutput} from './cli-xml.ts';

@@ -1,15 +1,15 @@
 // Reads the volume from one observer: bricks, self-heal daemons and heal counts. Some of these commands take the
 // pool-wide lock, so they never run on all controllers concurrently.
 
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {isHpchaError} from '../../core/error.ts';
-import type {GlusterVolumeFacts} from '../../core/facts/gluster.ts';
-import type {HostName} from '../../core/service.ts';
-import {isRunning} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {readingOf} from '../../core/snapshot.ts';
-import type {HostReader} from '../../transport/host.ts';
+import {isHpchaError} from '../../base/core/error.ts';
+import type {GlusterVolumeFacts} from '../../base/core/facts/gluster.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {isRunning} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import type {HostReader} from '../../engine/transport/host.ts';
 import {withAliases} from '../host-names.ts';
 import {pause} from '../pause.ts';
 import type {PerClusterProbeDefinition} from '../probe.ts';

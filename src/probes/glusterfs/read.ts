@@ -1,11 +1,11 @@
 // Reads one controller's view of Gluster: daemon, pool, mount and processes. Nothing here takes a pool-wide lock.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import {isHpchaError} from '../../core/error.ts';
-import type {GlusterFacts} from '../../core/facts/gluster.ts';
-import type {Text} from '../../core/message.ts';
-import {isRunning} from '../../core/service.ts';
-import type {HostReader} from '../../transport/host.ts';
+import {isHpchaError} from '../../base/core/error.ts';
+import type {GlusterFacts} from '../../base/core/facts/gluster.ts';
+import type {Text} from '../../base/core/message.ts';
+import {isRunning} from '../../base/core/service.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import type {HostReader} from '../../engine/transport/host.ts';
 import {canonicalName, withAliases} from '../host-names.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
 import type {ResultsByName} from '../read-kit.ts';

@@ -1,6 +1,6 @@
 // Parses the report that the automatic repair leaves on each controller (programs/glusterfs/repair.sh).
 
-import type {GlusterRepairFacts} from '../../core/facts/gluster.ts';
+import type {GlusterRepairFacts} from '../../base/core/facts/gluster.ts';
 import {linesByFile} from '../read-kit.ts';
 
 export const repairReportFile = '/run/hpcha/checks/gluster-repair';

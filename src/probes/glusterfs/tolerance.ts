@@ -1,11 +1,11 @@
 // Computes how many more controllers Gluster can lose, from its weakest replica set and the pool's quorum.
 
-import {sparePoolMembers} from '../../cluster/gluster-peers.ts';
-import {brickSets, hostTolerance, usesServerQuorum} from '../../cluster/glusterfs.ts';
-import {brickControllers} from '../../config/hosts.ts';
-import type {GlusterFacts} from '../../core/facts/gluster.ts';
-import {readingValue} from '../../core/reading.ts';
-import {readingOf} from '../../core/snapshot.ts';
+import type {GlusterFacts} from '../../base/core/facts/gluster.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import {sparePoolMembers} from '../../engine/cluster/gluster-peers.ts';
+import {brickSets, hostTolerance, usesServerQuorum} from '../../engine/cluster/glusterfs.ts';
+import {brickControllers} from '../../engine/config/hosts.ts';
 import type {JudgeInput} from '../judge-types.ts';
 import {votesAboveMajority} from '../tolerance.ts';
 import type {BrickView, Volume} from './brick-states.ts';

@@ -1,10 +1,10 @@
 // The host checks that plans may name: units, packages, files, ports, mounts and the firewall table.
 
-import type {Argv} from '../../core/argv.ts';
-import {HpchaError, isHpchaError, isNoResponse} from '../../core/error.ts';
-import {concat} from '../../core/message.ts';
-import {t} from '../../text/phrases.ts';
-import type {CheckContext, Output} from '../../transport/host.ts';
+import type {Argv} from '../../base/core/argv.ts';
+import {HpchaError, isHpchaError, isNoResponse} from '../../base/core/error.ts';
+import {concat} from '../../base/core/message.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {CheckContext, Output} from '../../engine/transport/host.ts';
 import {type CheckGroup, holds, listArg, no, numberArg, textArg, yes} from '../check-group.ts';
 
 const readTimeoutMs = 10_000;

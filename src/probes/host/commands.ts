@@ -1,10 +1,10 @@
 // The read commands for the host itself. Only `siteMountCommand` touches a shared mount, which may hang.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {SiteMount} from '../../config/storage-schema.ts';
-import type {ReadCommand} from '../../core/read-command.ts';
-import {services, serviceTable} from '../../core/service.ts';
-import {userCheckNames, userChecksDirectory} from '../../core/user-checks.ts';
+import type {ReadCommand} from '../../base/core/read-command.ts';
+import {services, serviceTable} from '../../base/core/service.ts';
+import {userCheckNames, userChecksDirectory} from '../../base/core/user-checks.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import type {SiteMount} from '../../engine/config/storage-schema.ts';
 import {addressesCommand} from '../keepalived/commands.ts';
 import {defineCommand, systemdManagerCommand} from '../read-kit.ts';
 import {unitShowCommand} from '../units.ts';

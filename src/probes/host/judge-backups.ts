@@ -1,11 +1,11 @@
 // Judges the age, completeness and verification of backups, so that a useless backup is noticed before it is needed.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import {type BackupKind, type BackupResult, backupTime} from '../../core/backup-results.ts';
-import type {Finding} from '../../core/finding.ts';
-import {readingValue} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
-import {readingOf} from '../../core/snapshot.ts';
+import {type BackupKind, type BackupResult, backupTime} from '../../base/core/backup-results.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {JudgeInput} from '../judge-types.ts';
 
 /** One nightly backup may be missed because of an outage or maintenance. Two missed backups are reported. */

@@ -1,8 +1,8 @@
 // Judges the controllers' clocks. slurmctld compares wall clocks to prevent two active controllers.
 
-import type {Finding} from '../../core/finding.ts';
-import type {HostName} from '../../core/service.ts';
-import {readingOf} from '../../core/snapshot.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
 import type {JudgeInput} from '../judge-types.ts';
 
 type Clock = {readonly host: HostName; readonly offsetMs: number};

@@ -1,11 +1,11 @@
 // Judges filesystems: used space, used inodes and read-only mounts (X8,
 // docs/development/services.md#cross-service-rules).
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {DiskFacts, HostFacts} from '../../core/facts/host.ts';
-import type {Finding, FindingCode, FindingParams} from '../../core/finding.ts';
-import {asFinding} from '../../core/finding.ts';
-import type {HostName} from '../../core/service.ts';
+import type {DiskFacts, HostFacts} from '../../base/core/facts/host.ts';
+import type {Finding, FindingCode, FindingParams} from '../../base/core/finding.ts';
+import {asFinding} from '../../base/core/finding.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 
 /** A full data directory makes a Galera node inconsistent, and the node aborts (X8). */
 const datadirCriticalPercent = 95;

@@ -1,12 +1,12 @@
 // Names the network that has failed, and where, in a cluster with several networks.
 
-import {controllerNamed} from '../../config/hosts.ts';
-import {addressKeys, type NetworkRole, networkRoles} from '../../config/networks.ts';
-import type {Finding} from '../../core/finding.ts';
-import {readingValue} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
-import {readingOf} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {controllerNamed} from '../../engine/config/hosts.ts';
+import {addressKeys, type NetworkRole, networkRoles} from '../../engine/config/networks.ts';
 import type {JudgeInput} from '../judge-types.ts';
 
 type Path = {readonly from: HostName; readonly peer: HostName; readonly responds: boolean};

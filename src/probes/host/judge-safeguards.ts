@@ -1,12 +1,12 @@
 // Reports missing safeguards: the port guard, a backup of the home directories, and a channel for alerts.
 
-import {isBuiltByUs} from '../../cluster/ownership.ts';
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {hasGluster, homeMountsLeftOut, homesDirectory} from '../../config/storage.ts';
-import type {HostFacts} from '../../core/facts/host.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {HostName} from '../../core/service.ts';
+import type {HostFacts} from '../../base/core/facts/host.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {isBuiltByUs} from '../../engine/cluster/ownership.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import {hasGluster, homeMountsLeftOut, homesDirectory} from '../../engine/config/storage.ts';
 import type {JudgeInput} from '../judge-types.ts';
 
 const warning = {level: 'warning', service: 'host', where: 'cluster'} as const;

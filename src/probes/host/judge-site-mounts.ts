@@ -1,11 +1,11 @@
 // Judges the site's file systems: each must be mounted, respond, be writable and have space on every controller.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import {holdsSlurmState, homesDirectory, isReadOnly, siteMountOf, siteMounts} from '../../config/storage.ts';
-import type {SiteMount} from '../../config/storage-schema.ts';
-import type {HostFacts, SiteMountFacts} from '../../core/facts/host.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {HostName} from '../../core/service.ts';
+import type {HostFacts, SiteMountFacts} from '../../base/core/facts/host.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import {holdsSlurmState, homesDirectory, isReadOnly, siteMountOf, siteMounts} from '../../engine/config/storage.ts';
+import type {SiteMount} from '../../engine/config/storage-schema.ts';
 
 export function siteMountFindings(config: ClusterConfig, host: HostName, facts: HostFacts): readonly Finding[] {
   return (facts.siteMounts ?? []).flatMap((seen) => {

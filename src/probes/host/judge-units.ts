@@ -1,9 +1,9 @@
 // Judges a controller's units, pending restarts, firewall and drill leftovers.
 
-import type {HostFacts} from '../../core/facts/host.ts';
-import type {Finding, FindingCode, FindingParams} from '../../core/finding.ts';
-import {asFinding} from '../../core/finding.ts';
-import type {HostName} from '../../core/service.ts';
+import type {HostFacts} from '../../base/core/facts/host.ts';
+import type {Finding, FindingCode, FindingParams} from '../../base/core/finding.ts';
+import {asFinding} from '../../base/core/finding.ts';
+import type {HostName} from '../../base/core/service.ts';
 
 export function unitFindings(host: HostName, facts: HostFacts): readonly Finding[] {
   const managed = new Set(facts.units.map((unit) => unit.unit));

@@ -1,15 +1,15 @@
 // Judges the controllers themselves: disks, memory, clocks, units and backups (docs/development/services.md#hosts).
 
-import type {HostFacts} from '../../core/facts/host.ts';
-import type {Finding, FindingCode} from '../../core/finding.ts';
-import type {Message} from '../../core/message.ts';
-import {readingValue} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
-import {shortName} from '../../core/short-name.ts';
-import {readingOf} from '../../core/snapshot.ts';
-import type {Cell} from '../../core/verdict.ts';
-import type {WordId} from '../../text/cells.ts';
-import {verbatim, word} from '../../text/cells.ts';
+import type {HostFacts} from '../../base/core/facts/host.ts';
+import type {Finding, FindingCode} from '../../base/core/finding.ts';
+import type {Message} from '../../base/core/message.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {shortName} from '../../base/core/short-name.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import type {Cell} from '../../base/core/verdict.ts';
+import type {WordId} from '../../base/text/cells.ts';
+import {verbatim, word} from '../../base/text/cells.ts';
 import {lostCell, noneCell} from '../cells.ts';
 import type {JudgeInput, ServiceJudgement} from '../judge-types.ts';
 import {inactiveServiceLine, serviceJudgement, worstLevelOn} from '../service-judgement.ts';

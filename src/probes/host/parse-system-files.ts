@@ -1,8 +1,8 @@
 // Parses the kernel and system files: load, memory, uptime, mounts, CPUs and distribution.
 
-import {HpchaError} from '../../core/error.ts';
-import type {HostFacts} from '../../core/facts/host.ts';
-import {t} from '../../text/phrases.ts';
+import {HpchaError} from '../../base/core/error.ts';
+import type {HostFacts} from '../../base/core/facts/host.ts';
+import {t} from '../../base/text/phrases.ts';
 import {linesByFile} from '../read-kit.ts';
 
 export type HostFileFacts = Pick<

@@ -1,11 +1,11 @@
 // Parses the output of df, systemctl, chronyc, find, nft and tc on a host.
 
-import {type BackupResult, parseBackupResult} from '../../core/backup-results.ts';
-import {HpchaError} from '../../core/error.ts';
-import type {DiskFacts} from '../../core/facts/host.ts';
-import type {PlannedChange} from '../../core/planned-change.ts';
-import {parsePlannedChange, plannedChangesDirectory} from '../../core/planned-change.ts';
-import {t} from '../../text/phrases.ts';
+import {type BackupResult, parseBackupResult} from '../../base/core/backup-results.ts';
+import {HpchaError} from '../../base/core/error.ts';
+import type {DiskFacts} from '../../base/core/facts/host.ts';
+import type {PlannedChange} from '../../base/core/planned-change.ts';
+import {parsePlannedChange, plannedChangesDirectory} from '../../base/core/planned-change.ts';
+import {t} from '../../base/text/phrases.ts';
 
 /**
  * Parses `df -B1 --output=target,size,used,avail,ipcent` into one entry per mount point. The size is used + available,

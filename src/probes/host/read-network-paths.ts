@@ -1,10 +1,10 @@
 // Pings the other controllers in each network, because a cluster with several networks can lose one of them unnoticed.
 
-import {addressesByRole, hasSeveralNetworks} from '../../config/networks.ts';
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {NetworkPathFacts} from '../../core/facts/host.ts';
-import type {ReadCommand} from '../../core/read-command.ts';
-import type {HostReader} from '../../transport/host.ts';
+import type {NetworkPathFacts} from '../../base/core/facts/host.ts';
+import type {ReadCommand} from '../../base/core/read-command.ts';
+import {addressesByRole, hasSeveralNetworks} from '../../engine/config/networks.ts';
+import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
+import type {HostReader} from '../../engine/transport/host.ts';
 import {peerPingCommand} from './commands.ts';
 
 export function networkPingCommands(config: ClusterConfig): readonly ReadCommand[] {

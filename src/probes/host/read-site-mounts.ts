@@ -1,10 +1,10 @@
 // Reads whether the site's file systems are mounted on a controller, respond, and have space.
 
-import type {SiteMount} from '../../config/storage-schema.ts';
-import {isHpchaError} from '../../core/error.ts';
-import type {SiteMountFacts} from '../../core/facts/host.ts';
-import {readFstabField} from '../../core/quoting.ts';
-import type {HostReader} from '../../transport/host.ts';
+import {isHpchaError} from '../../base/core/error.ts';
+import type {SiteMountFacts} from '../../base/core/facts/host.ts';
+import {readFstabField} from '../../base/core/quoting.ts';
+import type {SiteMount} from '../../engine/config/storage-schema.ts';
+import type {HostReader} from '../../engine/transport/host.ts';
 import {linesByFile} from '../read-kit.ts';
 import {siteMountCommand} from './commands.ts';
 

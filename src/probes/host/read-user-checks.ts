@@ -1,7 +1,12 @@
 // Reads the results that the user checks have recorded on a controller. The probe itself runs none of them.
 
-import {failuresToConfirm, type UserCheckResult, userCheckNames, userChecksDirectory} from '../../core/user-checks.ts';
-import type {HostReader} from '../../transport/host.ts';
+import {
+  failuresToConfirm,
+  type UserCheckResult,
+  userCheckNames,
+  userChecksDirectory,
+} from '../../base/core/user-checks.ts';
+import type {HostReader} from '../../engine/transport/host.ts';
 import {completeStdout} from '../option-files.ts';
 import {linesByFile} from '../read-kit.ts';
 import {userCheckLogsCommand} from './commands.ts';

@@ -1,11 +1,11 @@
 // Reads a controller's load, memory, disks, clock, units and marker files.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import {siteMountsOn} from '../../config/storage.ts';
-import type {HostFacts, UnitFacts} from '../../core/facts/host.ts';
-import {portGuardTable} from '../../core/port-guard.ts';
-import type {HostName} from '../../core/service.ts';
-import type {HostReader, Output} from '../../transport/host.ts';
+import type {HostFacts, UnitFacts} from '../../base/core/facts/host.ts';
+import {portGuardTable} from '../../base/core/port-guard.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import {siteMountsOn} from '../../engine/config/storage.ts';
+import type {HostReader, Output} from '../../engine/transport/host.ts';
 import {addressesCommand} from '../keepalived/commands.ts';
 import {completeStdout} from '../option-files.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';

@@ -1,9 +1,9 @@
 // The VIP and keepalived checks that plans may name.
 
-import type {Check, CheckResult} from '../../core/check.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
-import type {CheckContext} from '../../transport/host.ts';
+import type {Check, CheckResult} from '../../base/core/check.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {CheckContext} from '../../engine/transport/host.ts';
 import {type CheckGroup, holds, listArg, no, numberArg, textArg} from '../check-group.ts';
 import {pause} from '../pause.ts';
 import {addressesCommand, vipNeighbourCommand, vrrpMaintenancePath, vrrpStatePath} from './commands.ts';

@@ -1,8 +1,8 @@
 // The read commands for the VIP and keepalived. The kernel's state takes precedence over the daemon's own files
 // (docs/development/services.md#vip-ownership).
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {ReadCommand} from '../../core/read-command.ts';
+import type {ReadCommand} from '../../base/core/read-command.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {defineCommand} from '../read-kit.ts';
 import {unitShowCommand} from '../units.ts';
 import {daemonSettings, keepalivedConfPath} from './conf.ts';

@@ -2,10 +2,10 @@
 // and blocks.
 
 import {posix} from 'node:path';
-import {withoutComment} from '../../core/config-syntax.ts';
-import type {KeepalivedSetup} from '../../core/facts/keepalived.ts';
-import type {HostName} from '../../core/service.ts';
-import {shortName} from '../../core/short-name.ts';
+import {withoutComment} from '../../base/core/config-syntax.ts';
+import type {KeepalivedSetup} from '../../base/core/facts/keepalived.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {shortName} from '../../base/core/short-name.ts';
 import type {OptionFiles, OptionLine} from '../option-files.ts';
 import {inReadingOrder} from '../option-files.ts';
 

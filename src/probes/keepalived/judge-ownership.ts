@@ -1,11 +1,11 @@
 // Judges which controllers hold the VIP: exactly one, none, several, or one that should not
 // (docs/development/services.md#vip-ownership).
 
-import type {VipHost, VipView} from '../../cluster/keepalived.ts';
-import {evidenceOf, isSettled, vipView} from '../../cluster/keepalived.ts';
-import {galeraView} from '../../cluster/mariadb.ts';
-import {asFinding, type Finding, type FindingStatement, withoutField} from '../../core/finding.ts';
-import {isRunning} from '../../core/service.ts';
+import {asFinding, type Finding, type FindingStatement, withoutField} from '../../base/core/finding.ts';
+import {isRunning} from '../../base/core/service.ts';
+import type {VipHost, VipView} from '../../engine/cluster/keepalived.ts';
+import {evidenceOf, isSettled, vipView} from '../../engine/cluster/keepalived.ts';
+import {galeraView} from '../../engine/cluster/mariadb.ts';
 import {conditionDurationMs} from '../debounce.ts';
 import type {JudgeInput} from '../judge-types.ts';
 

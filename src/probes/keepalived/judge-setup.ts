@@ -1,12 +1,12 @@
 // Judges whether keepalived's configuration moves the VIP on a failure (L07–L09,
 // docs/development/services.md#posture-lints).
 
-import type {VipHost, VipView} from '../../cluster/keepalived.ts';
-import type {KeepalivedSetup} from '../../core/facts/keepalived.ts';
-import type {Finding, FindingCode, FindingParams} from '../../core/finding.ts';
-import {asFinding} from '../../core/finding.ts';
-import type {FindingLevel} from '../../core/level.ts';
-import type {HostName} from '../../core/service.ts';
+import type {KeepalivedSetup} from '../../base/core/facts/keepalived.ts';
+import type {Finding, FindingCode, FindingParams} from '../../base/core/finding.ts';
+import {asFinding} from '../../base/core/finding.ts';
+import type {FindingLevel} from '../../base/core/level.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {VipHost, VipView} from '../../engine/cluster/keepalived.ts';
 import {keepalivedConfPath} from './conf.ts';
 
 export function judgeSetup(view: VipView): readonly Finding[] {

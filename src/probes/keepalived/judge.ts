@@ -1,14 +1,14 @@
 // Judges keepalived and the VIP from the readings of all controllers: findings, cells and fault tolerance.
 
-import type {VipHost, VipView} from '../../cluster/keepalived.ts';
-import {evidenceOf, vipView} from '../../cluster/keepalived.ts';
-import type {KeepalivedFacts} from '../../core/facts/keepalived.ts';
-import type {Finding, FindingCode, FindingParams} from '../../core/finding.ts';
-import {asFinding} from '../../core/finding.ts';
-import type {Message} from '../../core/message.ts';
-import {isRunning} from '../../core/service.ts';
-import type {Cell} from '../../core/verdict.ts';
-import {joined, verbatim, word} from '../../text/cells.ts';
+import type {KeepalivedFacts} from '../../base/core/facts/keepalived.ts';
+import type {Finding, FindingCode, FindingParams} from '../../base/core/finding.ts';
+import {asFinding} from '../../base/core/finding.ts';
+import type {Message} from '../../base/core/message.ts';
+import {isRunning} from '../../base/core/service.ts';
+import type {Cell} from '../../base/core/verdict.ts';
+import {joined, verbatim, word} from '../../base/text/cells.ts';
+import type {VipHost, VipView} from '../../engine/cluster/keepalived.ts';
+import {evidenceOf, vipView} from '../../engine/cluster/keepalived.ts';
 import type {CellFacts} from '../cells.ts';
 import {lostCell, noneCell, seenCell} from '../cells.ts';
 import type {JudgeInput, ServiceJudgement} from '../judge-types.ts';

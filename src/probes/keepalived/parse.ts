@@ -1,10 +1,10 @@
 // Parses `ip -j` and the files that keepalived's scripts write: state, events, maintenance flag and check results.
 
 import * as z from 'zod';
-import {HpchaError} from '../../core/error.ts';
-import type {KeepalivedFacts} from '../../core/facts/keepalived.ts';
-import {jsonOrUndefined} from '../../core/json.ts';
-import {t} from '../../text/phrases.ts';
+import {HpchaError} from '../../base/core/error.ts';
+import type {KeepalivedFacts} from '../../base/core/facts/keepalived.ts';
+import {jsonOrUndefined} from '../../base/core/json.ts';
+import {t} from '../../base/text/phrases.ts';
 import {vrrpChecksPath, vrrpMaintenanceNotePath, vrrpMaintenancePath, vrrpStatePath} from './commands.ts';
 
 const linksSchema = z.array(

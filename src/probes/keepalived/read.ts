@@ -1,10 +1,10 @@
 // Reads a controller's VIP state: the kernel's addresses and ARP entry, and the files that keepalived's scripts write.
 
-import {HpchaError} from '../../core/error.ts';
-import type {KeepalivedFacts} from '../../core/facts/keepalived.ts';
-import {isRunning} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
-import type {HostReader, ReadResult} from '../../transport/host.ts';
+import {HpchaError} from '../../base/core/error.ts';
+import type {KeepalivedFacts} from '../../base/core/facts/keepalived.ts';
+import {isRunning} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {HostReader, ReadResult} from '../../engine/transport/host.ts';
 import {completeStdout, withIncludes} from '../option-files.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
 import {linesByFile} from '../read-kit.ts';

@@ -1,12 +1,12 @@
 // The Galera checks that plans may name. Running servers are queried by SQL, and stopped ones by their files.
 
-import {committedSeqno} from '../../cluster/galera-seqno.ts';
-import {tlsModeOf} from '../../cluster/galera-tls.ts';
-import {incomingHosts, inPrimary, zeroUuid} from '../../cluster/mariadb.ts';
-import type {CheckResult} from '../../core/check.ts';
-import {concat} from '../../core/message.ts';
-import {t} from '../../text/phrases.ts';
-import type {CheckContext, HostInspector} from '../../transport/host.ts';
+import type {CheckResult} from '../../base/core/check.ts';
+import {concat} from '../../base/core/message.ts';
+import {t} from '../../base/text/phrases.ts';
+import {committedSeqno} from '../../engine/cluster/galera-seqno.ts';
+import {tlsModeOf} from '../../engine/cluster/galera-tls.ts';
+import {incomingHosts, inPrimary, zeroUuid} from '../../engine/cluster/mariadb.ts';
+import type {CheckContext, HostInspector} from '../../engine/transport/host.ts';
 import {type CheckGroup, holds, no, numberArg, textArg, unknown, yes} from '../check-group.ts';
 import {inspect} from '../host/checks.ts';
 import {pause} from '../pause.ts';

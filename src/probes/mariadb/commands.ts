@@ -1,12 +1,12 @@
 // The read commands for MariaDB with Galera: units, files, status, and the records that a recovery uses.
 
-import {replicationAddress} from '../../config/networks.ts';
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import {comparisonFile, comparisonTimerFile} from '../../core/galera-comparison.ts';
-import {candidateDirectory, heldFile} from '../../core/galera-recovery.ts';
-import {maintenanceRecordFile} from '../../core/maintenance-record.ts';
-import type {ReadCommand} from '../../core/read-command.ts';
-import {inProgressDirectory} from '../../core/written-files.ts';
+import {comparisonFile, comparisonTimerFile} from '../../base/core/galera-comparison.ts';
+import {candidateDirectory, heldFile} from '../../base/core/galera-recovery.ts';
+import {maintenanceRecordFile} from '../../base/core/maintenance-record.ts';
+import type {ReadCommand} from '../../base/core/read-command.ts';
+import {inProgressDirectory} from '../../base/core/written-files.ts';
+import {replicationAddress} from '../../engine/config/networks.ts';
+import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {nowFile} from '../glusterfs/commands.ts';
 import {defineCommand, systemdManagerCommand} from '../read-kit.ts';
 import {unitShowCommand} from '../units.ts';

@@ -2,7 +2,7 @@
 // last setting wins.
 
 import {posix} from 'node:path';
-import {unquoted, withoutComment} from '../../core/config-syntax.ts';
+import {unquoted, withoutComment} from '../../base/core/config-syntax.ts';
 import type {OptionFiles, OptionLine} from '../option-files.ts';
 import {inReadingOrder} from '../option-files.ts';
 import {linesByFile} from '../read-kit.ts';

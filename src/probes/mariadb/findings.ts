@@ -1,9 +1,9 @@
 // Builds Galera findings with the command output that supports them.
 
-import type {RespondingMember} from '../../cluster/mariadb.ts';
-import type {Finding, FindingCode, FindingParams, FindingStatement} from '../../core/finding.ts';
-import {asFinding} from '../../core/finding.ts';
-import type {FindingLevel} from '../../core/level.ts';
+import type {Finding, FindingCode, FindingParams, FindingStatement} from '../../base/core/finding.ts';
+import {asFinding} from '../../base/core/finding.ts';
+import type {FindingLevel} from '../../base/core/level.ts';
+import type {RespondingMember} from '../../engine/cluster/mariadb.ts';
 
 export const statusQuery = "SHOW GLOBAL STATUS LIKE 'wsrep_%'";
 

@@ -1,8 +1,8 @@
 // Measures flow control between two snapshots. The server's own average since FLUSH does not reflect the current state.
 
-import type {HostName} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {readingOf} from '../../core/snapshot.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
 import type {JudgeInput} from '../judge-types.ts';
 
 /** A rate over a shorter interval is too noisy. */

@@ -1,17 +1,17 @@
 // Judges the Galera cluster as a whole: split brain, no Primary component, all nodes down, or not observable
 // (docs/development/services.md#galera-thresholds).
 
-import {plainStart} from '../../cluster/galera-bootstrap/decide.ts';
-import {galeraEvidence, isStarting} from '../../cluster/galera-bootstrap/evidence.ts';
-import {recoveryCommand} from '../../cluster/galera-bootstrap/recovery-command.ts';
-import {galeraName} from '../../cluster/galera-name.ts';
-import type {GaleraView, Member, PrimaryView} from '../../cluster/mariadb.ts';
-import {galeraView, isGalera, mainView} from '../../cluster/mariadb.ts';
-import {presenceFromPeers} from '../../cluster/presence.ts';
-import type {Finding, FindingCode, FindingParams} from '../../core/finding.ts';
-import type {FindingLevel} from '../../core/level.ts';
-import type {HostName} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
+import type {Finding, FindingCode, FindingParams} from '../../base/core/finding.ts';
+import type {FindingLevel} from '../../base/core/level.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {plainStart} from '../../engine/cluster/galera-bootstrap/decide.ts';
+import {galeraEvidence, isStarting} from '../../engine/cluster/galera-bootstrap/evidence.ts';
+import {recoveryCommand} from '../../engine/cluster/galera-bootstrap/recovery-command.ts';
+import {galeraName} from '../../engine/cluster/galera-name.ts';
+import type {GaleraView, Member, PrimaryView} from '../../engine/cluster/mariadb.ts';
+import {galeraView, isGalera, mainView} from '../../engine/cluster/mariadb.ts';
+import {presenceFromPeers} from '../../engine/cluster/presence.ts';
 import {confirmation} from '../debounce.ts';
 import type {JudgeInput} from '../judge-types.ts';
 import {memberFindings, statusFinding} from './judge-members.ts';

@@ -1,12 +1,12 @@
 // Reports what the last comparison of the servers' tables has found.
 
-import {comparingHost, lastComparison, serversNotSynced} from '../../cluster/galera-comparison.ts';
-import type {Observed} from '../../cluster/service-hosts.ts';
-import type {Finding} from '../../core/finding.ts';
-import {comparisonFile, differenceLine, sidesText} from '../../core/galera-comparison.ts';
-import {formatDateTime} from '../../core/quantity.ts';
-import {readingValue} from '../../core/reading.ts';
-import {readingOf} from '../../core/snapshot.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import {comparisonFile, differenceLine, sidesText} from '../../base/core/galera-comparison.ts';
+import {formatDateTime} from '../../base/core/quantity.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import {comparingHost, lastComparison, serversNotSynced} from '../../engine/cluster/galera-comparison.ts';
+import type {Observed} from '../../engine/cluster/service-hosts.ts';
 import {findingBuilder} from './findings.ts';
 
 const warnAfterDays = 3;

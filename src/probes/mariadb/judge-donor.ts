@@ -1,8 +1,8 @@
 // Judges a member in the state Donor/Desynced, which is either serving a state transfer or was left desynced.
 
-import type {GaleraView, RespondingMember} from '../../cluster/mariadb.ts';
-import {galeraView} from '../../cluster/mariadb.ts';
-import type {Finding} from '../../core/finding.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {GaleraView, RespondingMember} from '../../engine/cluster/mariadb.ts';
+import {galeraView} from '../../engine/cluster/mariadb.ts';
 import {confirmation} from '../debounce.ts';
 import type {JudgeInput} from '../judge-types.ts';
 import {nodeFinding} from './findings.ts';

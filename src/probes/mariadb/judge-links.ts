@@ -1,11 +1,11 @@
 // Judges one member's group communication: an unsettled state, and delayed peers
 // (docs/development/services.md#galera-thresholds).
 
-import type {RespondingMember, Status} from '../../cluster/mariadb.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {HostName} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {readingOf} from '../../core/snapshot.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import type {RespondingMember, Status} from '../../engine/cluster/mariadb.ts';
 import {conditionDurationMs} from '../debounce.ts';
 import type {JudgeInput} from '../judge-types.ts';
 import {nodeFinding} from './findings.ts';

@@ -1,17 +1,17 @@
 // Judges the membership of the Primary component: missing, unknown and foreign members, and the arbitrator.
 
-import {bootstrapCase} from '../../cluster/galera-bootstrap/bootstrap-case.ts';
-import {isJoining, outsideReason, rejoinCommand} from '../../cluster/galera-bootstrap/outside-primary.ts';
-import type {GaleraView, Member, PrimaryView} from '../../cluster/mariadb.ts';
-import {arbitratorOf, isGalera, mainView, viewIncludes} from '../../cluster/mariadb.ts';
-import {presenceFromPeers} from '../../cluster/presence.ts';
-import {replicationAddress} from '../../config/networks.ts';
-import type {GaleraFacts} from '../../core/facts/galera.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {FindingLevel} from '../../core/level.ts';
-import type {HostName} from '../../core/service.ts';
-import {isRunning, majorityOf} from '../../core/service.ts';
-import {readingOf} from '../../core/snapshot.ts';
+import type {GaleraFacts} from '../../base/core/facts/galera.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {FindingLevel} from '../../base/core/level.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {isRunning, majorityOf} from '../../base/core/service.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import {bootstrapCase} from '../../engine/cluster/galera-bootstrap/bootstrap-case.ts';
+import {isJoining, outsideReason, rejoinCommand} from '../../engine/cluster/galera-bootstrap/outside-primary.ts';
+import type {GaleraView, Member, PrimaryView} from '../../engine/cluster/mariadb.ts';
+import {arbitratorOf, isGalera, mainView, viewIncludes} from '../../engine/cluster/mariadb.ts';
+import {presenceFromPeers} from '../../engine/cluster/presence.ts';
+import {replicationAddress} from '../../engine/config/networks.ts';
 import {confirmation} from '../debounce.ts';
 import type {JudgeInput} from '../judge-types.ts';
 import {findingBuilder, statusQuery} from './findings.ts';

@@ -1,10 +1,10 @@
 // Judges one server by its own status variables, against the thresholds in
 // docs/development/services.md#galera-thresholds.
 
-import type {GaleraView, RespondingMember, Status} from '../../cluster/mariadb.ts';
-import type {Finding, FindingStatement} from '../../core/finding.ts';
-import type {FindingLevel} from '../../core/level.ts';
-import {readingOf} from '../../core/snapshot.ts';
+import type {Finding, FindingStatement} from '../../base/core/finding.ts';
+import type {FindingLevel} from '../../base/core/level.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import type {GaleraView, RespondingMember, Status} from '../../engine/cluster/mariadb.ts';
 import type {JudgeInput} from '../judge-types.ts';
 import {nodeFinding} from './findings.ts';
 import {flowControlShare} from './flow-control.ts';

@@ -1,17 +1,17 @@
 // Judges the Galera settings that make a restart or a power failure dangerous (L03, L13, L14,
 // docs/development/services.md#posture-lints).
 
-import {isEnabled, periodSeconds, providerOption} from '../../cluster/galera-options.ts';
-import {committedSeqno} from '../../cluster/galera-seqno.ts';
-import {addressMembers, type GaleraView, isGalera, type RespondingMember} from '../../cluster/mariadb.ts';
-import {replicationAddress} from '../../config/networks.ts';
-import type {GaleraFacts} from '../../core/facts/galera.ts';
-import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
-import type {FindingLevel} from '../../core/level.ts';
-import {readingValue} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
-import {readingOf, type Snapshot} from '../../core/snapshot.ts';
-import {canShareGaleraCluster} from '../../core/upgrade-compatibility.ts';
+import type {GaleraFacts} from '../../base/core/facts/galera.ts';
+import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../base/core/finding.ts';
+import type {FindingLevel} from '../../base/core/level.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {readingOf, type Snapshot} from '../../base/core/snapshot.ts';
+import {canShareGaleraCluster} from '../../base/core/upgrade-compatibility.ts';
+import {isEnabled, periodSeconds, providerOption} from '../../engine/cluster/galera-options.ts';
+import {committedSeqno} from '../../engine/cluster/galera-seqno.ts';
+import {addressMembers, type GaleraView, isGalera, type RespondingMember} from '../../engine/cluster/mariadb.ts';
+import {replicationAddress} from '../../engine/config/networks.ts';
 import {confirmation} from '../debounce.ts';
 import type {JudgeInput} from '../judge-types.ts';
 import {bootstrapEnvironment, bootstrapFlag, bootstrapVariable} from './commands.ts';

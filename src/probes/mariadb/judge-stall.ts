@@ -1,14 +1,14 @@
 // Finds a server that has stopped applying changes. It returns old data, and blocks the writes of all servers as soon
 // as its receive queue is full.
 
-import {bootstrapCase} from '../../cluster/galera-bootstrap/bootstrap-case.ts';
-import {blockingSeqno, decideKillStalled, isPast} from '../../cluster/galera-bootstrap/stalled.ts';
-import {committedSeqno} from '../../cluster/galera-seqno.ts';
-import {type GaleraView, galeraView, type RespondingMember, viewIncludes} from '../../cluster/mariadb.ts';
-import type {Observed} from '../../cluster/service-hosts.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {HostName} from '../../core/service.ts';
-import {readingOf, type Snapshot} from '../../core/snapshot.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {readingOf, type Snapshot} from '../../base/core/snapshot.ts';
+import {bootstrapCase} from '../../engine/cluster/galera-bootstrap/bootstrap-case.ts';
+import {blockingSeqno, decideKillStalled, isPast} from '../../engine/cluster/galera-bootstrap/stalled.ts';
+import {committedSeqno} from '../../engine/cluster/galera-seqno.ts';
+import {type GaleraView, galeraView, type RespondingMember, viewIncludes} from '../../engine/cluster/mariadb.ts';
+import type {Observed} from '../../engine/cluster/service-hosts.ts';
 import type {JudgeInput} from '../judge-types.ts';
 import {statusFinding} from './judge-members.ts';
 

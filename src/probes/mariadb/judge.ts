@@ -1,7 +1,14 @@
 // Judges MariaDB with Galera: the cluster by the views of all nodes, and each member by its own status
 // (docs/development/services.md#galera-thresholds).
 
-import {isStarting} from '../../cluster/galera-bootstrap/evidence.ts';
+import type {GaleraFacts} from '../../base/core/facts/galera.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {Message} from '../../base/core/message.ts';
+import {type HostName, isRunning} from '../../base/core/service.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import type {Cell} from '../../base/core/verdict.ts';
+import {verbatim, word} from '../../base/text/cells.ts';
+import {isStarting} from '../../engine/cluster/galera-bootstrap/evidence.ts';
 import {
   acceptsQueries,
   componentTolerance,
@@ -11,14 +18,7 @@ import {
   isGalera,
   mainView,
   viewIncludes,
-} from '../../cluster/mariadb.ts';
-import type {GaleraFacts} from '../../core/facts/galera.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {Message} from '../../core/message.ts';
-import {type HostName, isRunning} from '../../core/service.ts';
-import {readingOf} from '../../core/snapshot.ts';
-import type {Cell} from '../../core/verdict.ts';
-import {verbatim, word} from '../../text/cells.ts';
+} from '../../engine/cluster/mariadb.ts';
 import {lostCell, noneCell} from '../cells.ts';
 import {confirmation} from '../debounce.ts';
 import type {JudgeInput, ServiceJudgement} from '../judge-types.ts';

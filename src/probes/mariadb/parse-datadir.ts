@@ -1,9 +1,9 @@
 // Parses the listing of MariaDB's data directory, and grastate.dat, in which a node saves its state UUID and seqno.
 
-import {HpchaError} from '../../core/error.ts';
-import type {GaleraFacts, GrastateFacts} from '../../core/facts/galera.ts';
-import {t} from '../../text/phrases.ts';
-import type {Output} from '../../transport/host.ts';
+import {HpchaError} from '../../base/core/error.ts';
+import type {GaleraFacts, GrastateFacts} from '../../base/core/facts/galera.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {Output} from '../../engine/transport/host.ts';
 import {bootstrapFlag, datadir} from './commands.ts';
 
 export type DatadirListing = {

@@ -1,10 +1,10 @@
 // Parses the records that a Galera recovery leaves on a controller, and the server's saved view.
 
-import type {GaleraRecoveryFacts} from '../../core/facts/galera.ts';
-import {candidateDirectory, heldFile} from '../../core/galera-recovery.ts';
-import {maintenanceRecordFile} from '../../core/maintenance-record.ts';
-import {inProgressDirectory} from '../../core/written-files.ts';
-import type {ReadResult} from '../../transport/host.ts';
+import type {GaleraRecoveryFacts} from '../../base/core/facts/galera.ts';
+import {candidateDirectory, heldFile} from '../../base/core/galera-recovery.ts';
+import {maintenanceRecordFile} from '../../base/core/maintenance-record.ts';
+import {inProgressDirectory} from '../../base/core/written-files.ts';
+import type {ReadResult} from '../../engine/transport/host.ts';
 import {nowFile} from '../glusterfs/commands.ts';
 import {linesByFile} from '../read-kit.ts';
 import * as catalogue from './commands.ts';

@@ -1,9 +1,9 @@
 // Reads what a Galera recovery needs from one controller: the recovered seqno, the saved view, and which peers respond.
 
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {GaleraRecoveryFacts} from '../../core/facts/galera.ts';
-import type {HostName} from '../../core/service.ts';
-import type {HostReader, ReadResult} from '../../transport/host.ts';
+import type {GaleraRecoveryFacts} from '../../base/core/facts/galera.ts';
+import type {HostName} from '../../base/core/service.ts';
+import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
+import type {HostReader, ReadResult} from '../../engine/transport/host.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
 import {requiredOutput, resultsByName} from '../read-kit.ts';
 import * as catalogue from './commands.ts';

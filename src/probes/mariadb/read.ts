@@ -1,17 +1,17 @@
 // Reads MariaDB and Galera on one controller: its files and processes, and its status if the server responds to SQL.
 
-import {comparingHost} from '../../cluster/galera-comparison.ts';
-import {runningTlsMode} from '../../cluster/galera-tls.ts';
-import {addressMembers, incomingHosts, zeroUuid} from '../../cluster/mariadb.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {isHpchaError} from '../../core/error.ts';
-import type {GaleraFacts} from '../../core/facts/galera.ts';
-import type {UnitFacts} from '../../core/facts/host.ts';
-import {parseComparison} from '../../core/galera-comparison.ts';
-import type {Text} from '../../core/message.ts';
-import {isRunning} from '../../core/service.ts';
-import {serverSettingsFile} from '../../core/written-files.ts';
-import type {HostReader} from '../../transport/host.ts';
+import {isHpchaError} from '../../base/core/error.ts';
+import type {GaleraFacts} from '../../base/core/facts/galera.ts';
+import type {UnitFacts} from '../../base/core/facts/host.ts';
+import {parseComparison} from '../../base/core/galera-comparison.ts';
+import type {Text} from '../../base/core/message.ts';
+import {isRunning} from '../../base/core/service.ts';
+import {serverSettingsFile} from '../../base/core/written-files.ts';
+import {comparingHost} from '../../engine/cluster/galera-comparison.ts';
+import {runningTlsMode} from '../../engine/cluster/galera-tls.ts';
+import {addressMembers, incomingHosts, zeroUuid} from '../../engine/cluster/mariadb.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import type {HostReader} from '../../engine/transport/host.ts';
 import {canonicalName, withAliases} from '../host-names.ts';
 import type {OptionFiles} from '../option-files.ts';
 import {completeStdout, withIncludes} from '../option-files.ts';

@@ -1,10 +1,10 @@
 // The Redis and Sentinel checks that plans may name.
 
-import {confirmsQuorum} from '../../cluster/redis-sentinel.ts';
-import type {Check, CheckResult} from '../../core/check.ts';
-import type {Text} from '../../core/message.ts';
-import {t} from '../../text/phrases.ts';
-import type {CheckContext} from '../../transport/host.ts';
+import type {Check, CheckResult} from '../../base/core/check.ts';
+import type {Text} from '../../base/core/message.ts';
+import {t} from '../../base/text/phrases.ts';
+import {confirmsQuorum} from '../../engine/cluster/redis-sentinel.ts';
+import type {CheckContext} from '../../engine/transport/host.ts';
 import {type CheckGroup, holds, listArg, no, numberArg, textArg, yes} from '../check-group.ts';
 import {redisClusterInfoQuery, redisClusterNodesQuery, redisInfoQuery, sentinelQuery} from './commands.ts';
 import {parseClusterNodes, parseInfo, parsePairs, parsePeerList} from './parse.ts';

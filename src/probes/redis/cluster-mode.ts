@@ -1,14 +1,14 @@
 // Assembles the Redis verdict in cluster mode: findings, cells and fault tolerance.
 
-import type {RedisHost} from '../../cluster/redis.ts';
-import {linesOf, numberIn, redisHosts} from '../../cluster/redis.ts';
-import type {ClusterView} from '../../cluster/redis-cluster.ts';
-import {clusterView, redisClusterTolerance} from '../../cluster/redis-cluster.ts';
-import type {RedisFacts} from '../../core/facts/redis.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {Message} from '../../core/message.ts';
-import {readingOf} from '../../core/snapshot.ts';
-import {joined, verbatim, word} from '../../text/cells.ts';
+import type {RedisFacts} from '../../base/core/facts/redis.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {Message} from '../../base/core/message.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import {joined, verbatim, word} from '../../base/text/cells.ts';
+import type {RedisHost} from '../../engine/cluster/redis.ts';
+import {linesOf, numberIn, redisHosts} from '../../engine/cluster/redis.ts';
+import type {ClusterView} from '../../engine/cluster/redis-cluster.ts';
+import {clusterView, redisClusterTolerance} from '../../engine/cluster/redis-cluster.ts';
 import type {CellFacts} from '../cells.ts';
 import {serviceCells} from '../cells.ts';
 import type {JudgeInput, ServiceJudgement} from '../judge-types.ts';

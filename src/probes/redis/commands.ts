@@ -1,7 +1,7 @@
 // The units, ports and read-only queries of Redis and its sentinels.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {ReadCommand} from '../../core/read-command.ts';
+import type {ReadCommand} from '../../base/core/read-command.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {unitShowCommand} from '../units.ts';
 
 export type RedisQuery = readonly [string, ...string[]];

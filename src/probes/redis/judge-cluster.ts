@@ -1,8 +1,10 @@
 // Judges a Redis Cluster as a whole: state, slots, failing nodes, disagreements and the placement of masters
 // (docs/development/services.md#redis-thresholds).
 
-import {presenceFromPeers} from '../../cluster/presence.ts';
-import {linesOf, numberIn, redisHosts} from '../../cluster/redis.ts';
+import {asFinding, type CodeWith, type Finding, type FindingCode, type FindingParams} from '../../base/core/finding.ts';
+import {isRunning, majorityOf} from '../../base/core/service.ts';
+import {presenceFromPeers} from '../../engine/cluster/presence.ts';
+import {linesOf, numberIn, redisHosts} from '../../engine/cluster/redis.ts';
 import {
   type ClusterNode,
   type ClusterNodeReport,
@@ -11,9 +13,7 @@ import {
   locationOf,
   lossOf,
   slotTable,
-} from '../../cluster/redis-cluster.ts';
-import {asFinding, type CodeWith, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
-import {isRunning, majorityOf} from '../../core/service.ts';
+} from '../../engine/cluster/redis-cluster.ts';
 import {conditionDurationMs} from '../debounce.ts';
 import type {JudgeInput} from '../judge-types.ts';
 

@@ -1,11 +1,11 @@
 // Judges one Redis instance: whether it runs, responds, persists its data and has enough memory.
 
-import type {RedisHost} from '../../cluster/redis.ts';
-import {linesOf, numberIn} from '../../cluster/redis.ts';
-import type {RedisInstanceFacts} from '../../core/facts/redis.ts';
-import type {Finding, FindingStatement} from '../../core/finding.ts';
-import {asFinding} from '../../core/finding.ts';
-import {isRunning} from '../../core/service.ts';
+import type {RedisInstanceFacts} from '../../base/core/facts/redis.ts';
+import type {Finding, FindingStatement} from '../../base/core/finding.ts';
+import {asFinding} from '../../base/core/finding.ts';
+import {isRunning} from '../../base/core/service.ts';
+import type {RedisHost} from '../../engine/cluster/redis.ts';
+import {linesOf, numberIn} from '../../engine/cluster/redis.ts';
 
 /** Returns the findings about one instance. `before` is its reading in the previous snapshot, used for rates. */
 export function judgeInstance(

@@ -1,7 +1,10 @@
 // Judges which instance is the master in sentinel mode, from the views of both the sentinels and the instances.
 
-import {presenceFromPeers} from '../../cluster/presence.ts';
-import type {RedisHost} from '../../cluster/redis.ts';
+import type {Finding, FindingStatement} from '../../base/core/finding.ts';
+import {asFinding} from '../../base/core/finding.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {presenceFromPeers} from '../../engine/cluster/presence.ts';
+import type {RedisHost} from '../../engine/cluster/redis.ts';
 import {
   dataInstance,
   isAddressOf,
@@ -11,12 +14,9 @@ import {
   numberIn,
   redisHosts,
   roleOf,
-} from '../../cluster/redis.ts';
-import type {SentinelView} from '../../cluster/redis-sentinel.ts';
-import {confirmsQuorum, namedHost, sentinelsReportOn, sentinelView} from '../../cluster/redis-sentinel.ts';
-import type {Finding, FindingStatement} from '../../core/finding.ts';
-import {asFinding} from '../../core/finding.ts';
-import type {HostName} from '../../core/service.ts';
+} from '../../engine/cluster/redis.ts';
+import type {SentinelView} from '../../engine/cluster/redis-sentinel.ts';
+import {confirmsQuorum, namedHost, sentinelsReportOn, sentinelView} from '../../engine/cluster/redis-sentinel.ts';
 import {conditionDurationMs} from '../debounce.ts';
 import type {JudgeInput} from '../judge-types.ts';
 

@@ -1,12 +1,12 @@
 // Judges replication in sentinel mode: each replica's link and lag, and whether the master has a usable replica.
 
-import {presenceFromPeers} from '../../cluster/presence.ts';
-import type {Info, RedisHost} from '../../cluster/redis.ts';
-import {dataInstance, isAddressOf, isStopped, linesOf, numberIn, roleOf} from '../../cluster/redis.ts';
-import type {SentinelView} from '../../cluster/redis-sentinel.ts';
-import {sentinelsReportOn} from '../../cluster/redis-sentinel.ts';
-import type {Finding, FindingCode, FindingParams, FindingStatement} from '../../core/finding.ts';
-import {asFinding} from '../../core/finding.ts';
+import type {Finding, FindingCode, FindingParams, FindingStatement} from '../../base/core/finding.ts';
+import {asFinding} from '../../base/core/finding.ts';
+import {presenceFromPeers} from '../../engine/cluster/presence.ts';
+import type {Info, RedisHost} from '../../engine/cluster/redis.ts';
+import {dataInstance, isAddressOf, isStopped, linesOf, numberIn, roleOf} from '../../engine/cluster/redis.ts';
+import type {SentinelView} from '../../engine/cluster/redis-sentinel.ts';
+import {sentinelsReportOn} from '../../engine/cluster/redis-sentinel.ts';
 import type {JudgeInput} from '../judge-types.ts';
 
 const keysOfReplica = [

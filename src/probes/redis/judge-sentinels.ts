@@ -1,15 +1,15 @@
 // Judges the sentinels: whether they run, respond, know each other and have a quorum, and what they report as down
 // (docs/development/services.md#redis-thresholds).
 
-import {presenceFromPeers} from '../../cluster/presence.ts';
-import type {RedisHost} from '../../cluster/redis.ts';
-import {nameOf, numberIn, sentinelOf} from '../../cluster/redis.ts';
-import type {SentinelView} from '../../cluster/redis-sentinel.ts';
-import {confirmsQuorum, isDownFlagged, neededSentinels} from '../../cluster/redis-sentinel.ts';
-import type {SentinelFacts} from '../../core/facts/redis.ts';
-import type {Evidence, Finding, FindingStatement} from '../../core/finding.ts';
-import {amendFinding, asFinding} from '../../core/finding.ts';
-import {isRunning} from '../../core/service.ts';
+import type {SentinelFacts} from '../../base/core/facts/redis.ts';
+import type {Evidence, Finding, FindingStatement} from '../../base/core/finding.ts';
+import {amendFinding, asFinding} from '../../base/core/finding.ts';
+import {isRunning} from '../../base/core/service.ts';
+import {presenceFromPeers} from '../../engine/cluster/presence.ts';
+import type {RedisHost} from '../../engine/cluster/redis.ts';
+import {nameOf, numberIn, sentinelOf} from '../../engine/cluster/redis.ts';
+import type {SentinelView} from '../../engine/cluster/redis-sentinel.ts';
+import {confirmsQuorum, isDownFlagged, neededSentinels} from '../../engine/cluster/redis-sentinel.ts';
 import type {JudgeInput} from '../judge-types.ts';
 
 export function judgeSentinels(input: JudgeInput, view: SentinelView): readonly Finding[] {

@@ -1,9 +1,9 @@
 // The cell facts and the finding that sentinel mode and cluster mode share.
 
-import type {RedisHost} from '../../cluster/redis.ts';
-import {numberIn, versionIn} from '../../cluster/redis.ts';
-import type {RedisInstanceFacts} from '../../core/facts/redis.ts';
-import type {Finding} from '../../core/finding.ts';
+import type {RedisInstanceFacts} from '../../base/core/facts/redis.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {RedisHost} from '../../engine/cluster/redis.ts';
+import {numberIn, versionIn} from '../../engine/cluster/redis.ts';
 import type {CellFacts} from '../cells.ts';
 
 export function instanceFacts(instance: RedisInstanceFacts | null): CellFacts {

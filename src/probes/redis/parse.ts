@@ -1,10 +1,10 @@
 // Parses the replies of Redis and its sentinels: INFO text, maps as flat arrays, and CLUSTER NODES lines.
 
-import {HpchaError} from '../../core/error.ts';
-import type {RedisClusterNodeFacts, SentinelPeerFacts} from '../../core/facts/redis.ts';
-import type {Text} from '../../core/message.ts';
-import {t} from '../../text/phrases.ts';
-import type {RedisReply} from '../../transport/host.ts';
+import {HpchaError} from '../../base/core/error.ts';
+import type {RedisClusterNodeFacts, SentinelPeerFacts} from '../../base/core/facts/redis.ts';
+import type {Text} from '../../base/core/message.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {RedisReply} from '../../engine/transport/host.ts';
 
 /**
  * `redis-cli --rdb`, with which snapshots save Redis, appears to the master as a replica with this port. A sentinel that

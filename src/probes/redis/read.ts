@@ -1,14 +1,14 @@
 // Reads Redis on one controller: its units, then every instance and the sentinel concurrently.
 
-import type {Info} from '../../cluster/redis.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {HpchaError, toHpchaError} from '../../core/error.ts';
-import type {UnitFacts} from '../../core/facts/host.ts';
-import type {RedisFacts, RedisInstanceFacts, SentinelFacts} from '../../core/facts/redis.ts';
-import type {Text} from '../../core/message.ts';
-import {isRunning} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
-import type {HostReader, RedisReply} from '../../transport/host.ts';
+import {HpchaError, toHpchaError} from '../../base/core/error.ts';
+import type {UnitFacts} from '../../base/core/facts/host.ts';
+import type {RedisFacts, RedisInstanceFacts, SentinelFacts} from '../../base/core/facts/redis.ts';
+import type {Text} from '../../base/core/message.ts';
+import {isRunning} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {Info} from '../../engine/cluster/redis.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import type {HostReader, RedisReply} from '../../engine/transport/host.ts';
 import {canonicalName, withAliases} from '../host-names.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
 import {parseUnitShow} from '../units.ts';

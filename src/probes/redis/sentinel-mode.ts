@@ -1,21 +1,21 @@
 // Assembles the Redis verdict in sentinel mode: findings, cells and fault tolerance.
 
-import type {RedisHost} from '../../cluster/redis.ts';
-import {dataInstance, numberIn, redisHosts, roleOf, sentinelOf} from '../../cluster/redis.ts';
-import type {SentinelView} from '../../cluster/redis-sentinel.ts';
+import type {RedisFacts} from '../../base/core/facts/redis.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {Message} from '../../base/core/message.ts';
+import {isRunning} from '../../base/core/service.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import {joined, word} from '../../base/text/cells.ts';
+import type {RedisHost} from '../../engine/cluster/redis.ts';
+import {dataInstance, numberIn, redisHosts, roleOf, sentinelOf} from '../../engine/cluster/redis.ts';
+import type {SentinelView} from '../../engine/cluster/redis-sentinel.ts';
 import {
   knownSentinels,
   neededSentinels,
   sentinelsReportOn,
   sentinelView,
   usableSentinels,
-} from '../../cluster/redis-sentinel.ts';
-import type {RedisFacts} from '../../core/facts/redis.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {Message} from '../../core/message.ts';
-import {isRunning} from '../../core/service.ts';
-import {readingOf} from '../../core/snapshot.ts';
-import {joined, word} from '../../text/cells.ts';
+} from '../../engine/cluster/redis-sentinel.ts';
 import type {CellFacts} from '../cells.ts';
 import {serviceCells} from '../cells.ts';
 import type {JudgeInput, ServiceJudgement} from '../judge-types.ts';

@@ -1,12 +1,12 @@
 // The Slurm and munge checks that plans may name.
 
-import type {Argv} from '../../core/argv.ts';
-import type {Check, CheckResult} from '../../core/check.ts';
-import {generatedSecretPath} from '../../core/secret.ts';
-import {isRunning} from '../../core/service.ts';
-import {expandHostlist} from '../../core/slurm-hostlist.ts';
-import {t} from '../../text/phrases.ts';
-import type {CheckContext, Output} from '../../transport/host.ts';
+import type {Argv} from '../../base/core/argv.ts';
+import type {Check, CheckResult} from '../../base/core/check.ts';
+import {generatedSecretPath} from '../../base/core/secret.ts';
+import {isRunning} from '../../base/core/service.ts';
+import {expandHostlist} from '../../base/core/slurm-hostlist.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {CheckContext, Output} from '../../engine/transport/host.ts';
 import {type CheckGroup, flagArg, holds, listArg, no, textArg, unknown} from '../check-group.ts';
 import {parseUnitShow, unitShowCommand} from '../units.ts';
 import {slurmLeaseChecks} from './lease-checks.ts';

@@ -1,13 +1,13 @@
 // The read commands for Slurm: each controller's own view, and cluster summaries. No command runs once per node.
 
-import {slurmClusterName} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {slurmStateDirectory} from '../../config/storage.ts';
-import type {ReadCommand} from '../../core/read-command.ts';
-import {slurmBinDirectory} from '../../core/slurm-conf.ts';
-import {leasePaths} from '../../core/slurm-lease.ts';
-import {manualFailover} from '../../core/slurm-manual-failover.ts';
-import {includedPath, slurmConfigDirectory} from '../../core/written-files.ts';
+import type {ReadCommand} from '../../base/core/read-command.ts';
+import {slurmBinDirectory} from '../../base/core/slurm-conf.ts';
+import {leasePaths} from '../../base/core/slurm-lease.ts';
+import {manualFailover} from '../../base/core/slurm-manual-failover.ts';
+import {includedPath, slurmConfigDirectory} from '../../base/core/written-files.ts';
+import {slurmClusterName} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import {slurmStateDirectory} from '../../engine/config/storage.ts';
 import {grepTargets} from '../option-files.ts';
 import {defineCommand} from '../read-kit.ts';
 import {unitShowCommand} from '../units.ts';

@@ -2,11 +2,11 @@
 // quotes and obsolete key names.
 
 import {posix} from 'node:path';
-import {unquoted, withoutComment} from '../../core/config-syntax.ts';
-import type {SlurmConfFacts} from '../../core/facts/slurm.ts';
-import type {ReadCommand} from '../../core/read-command.ts';
-import {slurmGlobals, slurmLines} from '../../core/slurm-conf.ts';
-import type {HostReader} from '../../transport/host.ts';
+import {unquoted, withoutComment} from '../../base/core/config-syntax.ts';
+import type {SlurmConfFacts} from '../../base/core/facts/slurm.ts';
+import type {ReadCommand} from '../../base/core/read-command.ts';
+import {slurmGlobals, slurmLines} from '../../base/core/slurm-conf.ts';
+import type {HostReader} from '../../engine/transport/host.ts';
 import type {IncludeOf} from '../option-files.ts';
 import {inReadingOrder, withIncludes} from '../option-files.ts';
 import {linesByFile} from '../read-kit.ts';

@@ -1,12 +1,12 @@
 // Judges accounting: the primary and backup slurmdbd, and slurmctld's message queue for them
 // (docs/development/services.md#slurm-accounting).
 
-import type {SlurmHost, SlurmView} from '../../cluster/slurm.ts';
-import {hostNamed} from '../../cluster/slurm.ts';
-import type {SlurmClusterFacts} from '../../core/facts/slurm.ts';
-import type {Finding} from '../../core/finding.ts';
-import {readingValue} from '../../core/reading.ts';
-import {isRunning} from '../../core/service.ts';
+import type {SlurmClusterFacts} from '../../base/core/facts/slurm.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import {isRunning} from '../../base/core/service.ts';
+import type {SlurmHost, SlurmView} from '../../engine/cluster/slurm.ts';
+import {hostNamed} from '../../engine/cluster/slurm.ts';
 import {conditionDurationMs} from '../debounce.ts';
 import type {JudgeInput} from '../judge-types.ts';
 import {defaultMaxJobCount} from './obstacles.ts';

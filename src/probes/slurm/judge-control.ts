@@ -1,12 +1,12 @@
 // Judges which slurmctld is active: exactly one, none, a failover in progress, or two at the same time.
 
-import type {SlurmHost, SlurmView} from '../../cluster/slurm.ts';
-import {hasStandbys, hostNamed, isSlurmctldDown, mayBeAlive, pingedUp, slurmView} from '../../cluster/slurm.ts';
-import type {Finding, FindingArgs, FindingCode} from '../../core/finding.ts';
-import {asFinding} from '../../core/finding.ts';
-import {readingValue} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
-import {t} from '../../text/phrases.ts';
+import type {Finding, FindingArgs, FindingCode} from '../../base/core/finding.ts';
+import {asFinding} from '../../base/core/finding.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {SlurmHost, SlurmView} from '../../engine/cluster/slurm.ts';
+import {hasStandbys, hostNamed, isSlurmctldDown, mayBeAlive, pingedUp, slurmView} from '../../engine/cluster/slurm.ts';
 import type {JudgeInput} from '../judge-types.ts';
 import {judgeLeaseControl} from './judge-lease.ts';
 import {judgeNobodyActive} from './judge-manual-failover.ts';

@@ -1,12 +1,12 @@
 // Judges the Slurm daemons on each controller, and whether all use the same key and configuration.
 
-import type {SlurmHost, SlurmView} from '../../cluster/slurm.ts';
-import {canAuthenticate, hasStandbys, isWaitingForTakeover, pingedUp} from '../../cluster/slurm.ts';
-import type {SlurmFacts} from '../../core/facts/slurm.ts';
-import type {CodeWith, Finding} from '../../core/finding.ts';
-import {asFinding} from '../../core/finding.ts';
-import type {HostName} from '../../core/service.ts';
-import {isRunning} from '../../core/service.ts';
+import type {SlurmFacts} from '../../base/core/facts/slurm.ts';
+import type {CodeWith, Finding} from '../../base/core/finding.ts';
+import {asFinding} from '../../base/core/finding.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {isRunning} from '../../base/core/service.ts';
+import type {SlurmHost, SlurmView} from '../../engine/cluster/slurm.ts';
+import {canAuthenticate, hasStandbys, isWaitingForTakeover, pingedUp} from '../../engine/cluster/slurm.ts';
 
 export function judgeDaemons(view: SlurmView): readonly Finding[] {
   return [...view.hosts.flatMap((host) => judgeHost(view, host)), ...judgeDrift(view)];

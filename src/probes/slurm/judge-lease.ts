@@ -1,13 +1,13 @@
 // Judges Slurm under the lease: the quorum, the active controller, the saved state and lost jobs.
 
-import {presenceFromPeers} from '../../cluster/presence.ts';
-import {isSlurmctldDown, mayBeAlive, type SlurmHost, type SlurmView} from '../../cluster/slurm.ts';
-import type {LeaseView} from '../../cluster/slurm-lease.ts';
-import {leaseVoters} from '../../config/hosts.ts';
-import {type LostJobsReport, timeText} from '../../core/facts/slurm-lease.ts';
-import type {Finding} from '../../core/finding.ts';
-import {isRunning} from '../../core/service.ts';
-import {leasePaths, leaseSeconds, maxDiskFaultSeconds} from '../../core/slurm-lease.ts';
+import {type LostJobsReport, timeText} from '../../base/core/facts/slurm-lease.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import {isRunning} from '../../base/core/service.ts';
+import {leasePaths, leaseSeconds, maxDiskFaultSeconds} from '../../base/core/slurm-lease.ts';
+import {presenceFromPeers} from '../../engine/cluster/presence.ts';
+import {isSlurmctldDown, mayBeAlive, type SlurmHost, type SlurmView} from '../../engine/cluster/slurm.ts';
+import type {LeaseView} from '../../engine/cluster/slurm-lease.ts';
+import {leaseVoters} from '../../engine/config/hosts.ts';
 import type {JudgeInput} from '../judge-types.ts';
 
 const service = 'slurm';

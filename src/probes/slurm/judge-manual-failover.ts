@@ -1,8 +1,8 @@
 // Judges Slurm on two controllers without a witness, where only `takeover-slurm` moves slurmctld.
 
-import {manualRoleOf, mayBeAlive, type SlurmView} from '../../cluster/slurm.ts';
-import type {Finding} from '../../core/finding.ts';
-import {manualFailover} from '../../core/slurm-manual-failover.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import {manualFailover} from '../../base/core/slurm-manual-failover.ts';
+import {manualRoleOf, mayBeAlive, type SlurmView} from '../../engine/cluster/slurm.ts';
 import type {JudgeInput} from '../judge-types.ts';
 
 const onCluster = {service: 'slurm', where: 'cluster'} as const;

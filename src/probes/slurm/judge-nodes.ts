@@ -1,9 +1,9 @@
 // Judges the compute nodes and partitions from slurmctld's summary (docs/development/services.md#slurm-control).
 
-import type {SlurmClusterFacts} from '../../core/facts/slurm.ts';
-import type {Finding, FindingStatement} from '../../core/finding.ts';
-import {asFinding} from '../../core/finding.ts';
-import {healthReasonPrefix} from '../../core/node-health.ts';
+import type {SlurmClusterFacts} from '../../base/core/facts/slurm.ts';
+import type {Finding, FindingStatement} from '../../base/core/finding.ts';
+import {asFinding} from '../../base/core/finding.ts';
+import {healthReasonPrefix} from '../../base/core/node-health.ts';
 import {countNodes, isDrained} from './obstacles.ts';
 
 export function judgeNodes(cluster: SlurmClusterFacts): readonly Finding[] {

@@ -1,9 +1,9 @@
 // Judges whether users can submit and start jobs: the job table, and whether any node is open to them.
 
-import type {SlurmClusterFacts} from '../../core/facts/slurm.ts';
-import type {Finding} from '../../core/finding.ts';
-import {joinTexts} from '../../core/message.ts';
-import {t} from '../../text/phrases.ts';
+import type {SlurmClusterFacts} from '../../base/core/facts/slurm.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import {joinTexts} from '../../base/core/message.ts';
+import {t} from '../../base/text/phrases.ts';
 import {countJobs, countUsableNodes, defaultMaxJobCount, nearlyFullShare} from './obstacles.ts';
 
 /** Finished jobs fill the rest of the table. */

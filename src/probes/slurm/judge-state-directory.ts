@@ -1,11 +1,11 @@
 // Judges Slurm's shared state directory: it must be shared, readable, and the same on all controllers (L06,
 // docs/development/services.md#posture-lints).
 
-import type {SlurmHost, SlurmView} from '../../cluster/slurm.ts';
-import {hasStandbys, hostNamed, isSlurmctldDown, slurmView} from '../../cluster/slurm.ts';
-import {isSharedFileSystem} from '../../core/file-systems.ts';
-import type {Finding} from '../../core/finding.ts';
-import {isRunning} from '../../core/service.ts';
+import {isSharedFileSystem} from '../../base/core/file-systems.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import {isRunning} from '../../base/core/service.ts';
+import type {SlurmHost, SlurmView} from '../../engine/cluster/slurm.ts';
+import {hasStandbys, hostNamed, isSlurmctldDown, slurmView} from '../../engine/cluster/slurm.ts';
 import {conditionDurationMs} from '../debounce.ts';
 import type {JudgeInput} from '../judge-types.ts';
 import {heartbeatEvidence, isDualControl} from './judge-control.ts';

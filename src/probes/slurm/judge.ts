@@ -1,16 +1,23 @@
 // Judges Slurm from the readings of all controllers and the cluster summary: findings, cells and fault tolerance.
 
-import type {SlurmHost, SlurmView} from '../../cluster/slurm.ts';
-import {canAuthenticate, hasStandbys, isLeaseStandby, manualRoleOf, pingedUp, slurmView} from '../../cluster/slurm.ts';
-import {spareVoters} from '../../cluster/slurm-lease.ts';
-import type {SlurmFacts} from '../../core/facts/slurm.ts';
-import {isSharedFileSystem} from '../../core/file-systems.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {Message} from '../../core/message.ts';
-import {readingValue} from '../../core/reading.ts';
-import {isRunning} from '../../core/service.ts';
-import {conditionOf} from '../../core/workload.ts';
-import {joined, word} from '../../text/cells.ts';
+import type {SlurmFacts} from '../../base/core/facts/slurm.ts';
+import {isSharedFileSystem} from '../../base/core/file-systems.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import type {Message} from '../../base/core/message.ts';
+import {readingValue} from '../../base/core/reading.ts';
+import {isRunning} from '../../base/core/service.ts';
+import {conditionOf} from '../../base/core/workload.ts';
+import {joined, word} from '../../base/text/cells.ts';
+import type {SlurmHost, SlurmView} from '../../engine/cluster/slurm.ts';
+import {
+  canAuthenticate,
+  hasStandbys,
+  isLeaseStandby,
+  manualRoleOf,
+  pingedUp,
+  slurmView,
+} from '../../engine/cluster/slurm.ts';
+import {spareVoters} from '../../engine/cluster/slurm-lease.ts';
 import type {CellFacts} from '../cells.ts';
 import {serviceCells} from '../cells.ts';
 import type {JudgeInput, ServiceJudgement} from '../judge-types.ts';

@@ -1,8 +1,8 @@
 // Checks of the Slurm lease that plans may name.
 
-import type {SlurmLeaseFacts} from '../../core/facts/slurm-lease.ts';
-import {t} from '../../text/phrases.ts';
-import type {CheckContext} from '../../transport/host.ts';
+import type {SlurmLeaseFacts} from '../../base/core/facts/slurm-lease.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {CheckContext} from '../../engine/transport/host.ts';
 import {type CheckGroup, holds, listArg, no, yes} from '../check-group.ts';
 import {slurmLeaseCommand} from './commands.ts';
 import {parseLeaseStatus} from './read-lease.ts';

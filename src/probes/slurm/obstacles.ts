@@ -1,6 +1,6 @@
 // What keeps jobs from being submitted or started although slurmctld works. The probe and the rules share these terms.
 
-import type {SlurmClusterFacts} from '../../core/facts/slurm.ts';
+import type {SlurmClusterFacts} from '../../base/core/facts/slurm.ts';
 
 export const defaultMaxJobCount = 10_000;
 export const nearlyFullShare = 0.8;

@@ -1,8 +1,8 @@
 // Parses Slurm's summaries: nodes by state and reason, partitions, and slurmctld's counters.
 
-import {HpchaError} from '../../core/error.ts';
-import type {SlurmClusterFacts} from '../../core/facts/slurm.ts';
-import {t} from '../../text/phrases.ts';
+import {HpchaError} from '../../base/core/error.ts';
+import type {SlurmClusterFacts} from '../../base/core/facts/slurm.ts';
+import {t} from '../../base/text/phrases.ts';
 import {countNodes} from './obstacles.ts';
 
 const maxNodeListLength = 200;

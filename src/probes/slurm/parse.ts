@@ -1,9 +1,9 @@
 // Parses one controller's Slurm output: `scontrol ping`, the heartbeat file, the mount table and the unit's
 // dependencies.
 
-import {HpchaError} from '../../core/error.ts';
-import type {SlurmFacts} from '../../core/facts/slurm.ts';
-import {t} from '../../text/phrases.ts';
+import {HpchaError} from '../../base/core/error.ts';
+import type {SlurmFacts} from '../../base/core/facts/slurm.ts';
+import {t} from '../../base/text/phrases.ts';
 
 /**
  * Parses lines such as `Slurmctld(primary) at h1 is UP`. The role is `(backup)` with two controllers, and `(backup1)`,

@@ -1,18 +1,18 @@
 // Reads the whole Slurm cluster from one controller. It uses summaries only, so that the output stays a few lines long
 // even with 10,000 nodes and 100,000 jobs.
 
-import {slurmView} from '../../cluster/slurm.ts';
-import {controllersWith, slurmClusterName} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {HpchaError} from '../../core/error.ts';
-import type {SlurmClusterFacts} from '../../core/facts/slurm.ts';
-import type {ReadCommand} from '../../core/read-command.ts';
-import type {Instant} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
-import {parseClusterRow} from '../../core/slurm-registration.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
-import type {ReadResult} from '../../transport/host.ts';
+import {HpchaError} from '../../base/core/error.ts';
+import type {SlurmClusterFacts} from '../../base/core/facts/slurm.ts';
+import type {ReadCommand} from '../../base/core/read-command.ts';
+import type {Instant} from '../../base/core/reading.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {parseClusterRow} from '../../base/core/slurm-registration.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {t} from '../../base/text/phrases.ts';
+import {slurmView} from '../../engine/cluster/slurm.ts';
+import {controllersWith, slurmClusterName} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import type {ReadResult} from '../../engine/transport/host.ts';
 import type {PerClusterProbeDefinition} from '../probe.ts';
 import {slurmAccountingCommand, slurmLoadCommand, slurmNodesCommand, slurmPartitionsCommand} from './commands.ts';
 import {parseLoad, parseNodes, parsePartitions} from './parse-cluster.ts';

@@ -1,10 +1,10 @@
 // Parses what the supervisor and the state store of a controller publish.
 
 import * as z from 'zod';
-import {HpchaError} from '../../core/error.ts';
-import {type SlurmLeaseFacts, supervisorProblems, supervisorRoles} from '../../core/facts/slurm-lease.ts';
-import {leasePaths, maxStatusAgeSeconds} from '../../core/slurm-lease.ts';
-import {t} from '../../text/phrases.ts';
+import {HpchaError} from '../../base/core/error.ts';
+import {type SlurmLeaseFacts, supervisorProblems, supervisorRoles} from '../../base/core/facts/slurm-lease.ts';
+import {leasePaths, maxStatusAgeSeconds} from '../../base/core/slurm-lease.ts';
+import {t} from '../../base/text/phrases.ts';
 import {linesByFile} from '../read-kit.ts';
 
 const published = {format: z.literal(1), uptime: z.number()};

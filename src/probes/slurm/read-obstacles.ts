@@ -1,11 +1,11 @@
 // Reads why jobs cannot be submitted or started. Each command runs only if the summary shows such an obstacle.
 
 import {isDeepStrictEqual} from 'node:util';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {SlurmClusterFacts} from '../../core/facts/slurm.ts';
-import type {ReadCommand} from '../../core/read-command.ts';
-import {sameKey} from '../../core/slurm-conf.ts';
-import type {HostReader} from '../../transport/host.ts';
+import type {SlurmClusterFacts} from '../../base/core/facts/slurm.ts';
+import type {ReadCommand} from '../../base/core/read-command.ts';
+import {sameKey} from '../../base/core/slurm-conf.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import type {HostReader} from '../../engine/transport/host.ts';
 import {completeStdout} from '../option-files.ts';
 import {slurmDrainsCommand, slurmJobOwnersCommand, slurmReservationsCommand} from './commands.ts';
 import {countJobs, defaultMaxJobCount, isDrained, nearlyFullShare} from './obstacles.ts';

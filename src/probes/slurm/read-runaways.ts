@@ -1,10 +1,10 @@
 // Finds runaway jobs: those that are running according to the accounting, although slurmctld does not know them.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {SlurmClusterFacts} from '../../core/facts/slurm.ts';
-import type {ReadCommand} from '../../core/read-command.ts';
-import type {Instant} from '../../core/reading.ts';
-import type {HostReader} from '../../transport/host.ts';
+import type {SlurmClusterFacts} from '../../base/core/facts/slurm.ts';
+import type {ReadCommand} from '../../base/core/read-command.ts';
+import type {Instant} from '../../base/core/reading.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import type {HostReader} from '../../engine/transport/host.ts';
 import {completeStdout} from '../option-files.ts';
 import {slurmJobIdsCommand, slurmOpenRecordsCommand} from './commands.ts';
 import {countJobs} from './obstacles.ts';

@@ -1,11 +1,11 @@
 // Computes a digest of slurm.conf that ignores comments and spacing, to tell a harmless difference from a real one.
 
 import {createHash} from 'node:crypto';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {SlurmFacts} from '../../core/facts/slurm.ts';
-import type {HostName} from '../../core/service.ts';
-import {slurmLines} from '../../core/slurm-conf.ts';
-import type {HostReader} from '../../transport/host.ts';
+import type {SlurmFacts} from '../../base/core/facts/slurm.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {slurmLines} from '../../base/core/slurm-conf.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import type {HostReader} from '../../engine/transport/host.ts';
 import {completeStdout} from '../option-files.ts';
 import {slurmSettingsCommand} from './commands.ts';
 

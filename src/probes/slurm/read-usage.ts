@@ -1,12 +1,12 @@
 // Reads GPU usage, usage per user and why jobs are pending. This is displayed, but never affects the verdict.
 
-import {hasGpus} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {SlurmClusterFacts} from '../../core/facts/slurm.ts';
-import type {ReadCommand} from '../../core/read-command.ts';
-import {parseGpus} from '../../core/slurm-conf.ts';
-import {usageByUser} from '../../core/slurm-usage.ts';
-import type {HostReader} from '../../transport/host.ts';
+import type {SlurmClusterFacts} from '../../base/core/facts/slurm.ts';
+import type {ReadCommand} from '../../base/core/read-command.ts';
+import {parseGpus} from '../../base/core/slurm-conf.ts';
+import {usageByUser} from '../../base/core/slurm-usage.ts';
+import {hasGpus} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import type {HostReader} from '../../engine/transport/host.ts';
 import {completeStdout} from '../option-files.ts';
 import {slurmGpusCommand, slurmQueueCommand} from './commands.ts';
 import {countJobs} from './obstacles.ts';

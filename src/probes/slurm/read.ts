@@ -1,20 +1,20 @@
 // Reads Slurm on one controller: daemons, files, ping results, and the heartbeat in the shared state directory.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import {hasCapability} from '../../core/capabilities.ts';
-import {HpchaError} from '../../core/error.ts';
-import type {UnitFacts} from '../../core/facts/host.ts';
-import type {SlurmConfFacts, SlurmFacts} from '../../core/facts/slurm.ts';
-import {isSharedFileSystem} from '../../core/file-systems.ts';
-import type {Text} from '../../core/message.ts';
-import {concat} from '../../core/message.ts';
-import type {ReadCommand} from '../../core/read-command.ts';
-import type {HostName} from '../../core/service.ts';
-import {isRunning} from '../../core/service.ts';
-import {leasePaths} from '../../core/slurm-lease.ts';
-import {manualFailover, manualRoles} from '../../core/slurm-manual-failover.ts';
-import {t} from '../../text/phrases.ts';
-import type {HostReader, ReadResult} from '../../transport/host.ts';
+import {hasCapability} from '../../base/core/capabilities.ts';
+import {HpchaError} from '../../base/core/error.ts';
+import type {UnitFacts} from '../../base/core/facts/host.ts';
+import type {SlurmConfFacts, SlurmFacts} from '../../base/core/facts/slurm.ts';
+import {isSharedFileSystem} from '../../base/core/file-systems.ts';
+import type {Text} from '../../base/core/message.ts';
+import {concat} from '../../base/core/message.ts';
+import type {ReadCommand} from '../../base/core/read-command.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {isRunning} from '../../base/core/service.ts';
+import {leasePaths} from '../../base/core/slurm-lease.ts';
+import {manualFailover, manualRoles} from '../../base/core/slurm-manual-failover.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import type {HostReader, ReadResult} from '../../engine/transport/host.ts';
 import {canonicalName, withAliases} from '../host-names.ts';
 import {completeStdout} from '../option-files.ts';
 import {pause} from '../pause.ts';

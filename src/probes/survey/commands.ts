@@ -1,10 +1,10 @@
 // The commands that survey a controller or compute node before and between phases. They are never polled.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import {slurmStateDirectory} from '../../config/storage.ts';
-import {packageGroups} from '../../core/distribution.ts';
-import type {ReadCommand} from '../../core/read-command.ts';
-import {serverSettingsFile} from '../../core/written-files.ts';
+import {packageGroups} from '../../base/core/distribution.ts';
+import type {ReadCommand} from '../../base/core/read-command.ts';
+import {serverSettingsFile} from '../../base/core/written-files.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import {slurmStateDirectory} from '../../engine/config/storage.ts';
 import {defaultTimeoutMs, defineCommand} from '../read-kit.ts';
 
 /** The packages that the phases install or conflict with, as dpkg-query patterns. */

@@ -1,9 +1,9 @@
 // Parses the output of the survey commands: packages, addresses, glusterd's volume files and the brick path.
 
-import {HpchaError} from '../../core/error.ts';
-import type {AccountIds, GrafanaStatus, SurveyFacts} from '../../core/facts/survey.ts';
-import {t} from '../../text/phrases.ts';
-import type {Output} from '../../transport/host.ts';
+import {HpchaError} from '../../base/core/error.ts';
+import type {AccountIds, GrafanaStatus, SurveyFacts} from '../../base/core/facts/survey.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {Output} from '../../engine/transport/host.ts';
 import {linesByFile} from '../read-kit.ts';
 
 /** Parses the `name version status` lines of `dpkg-query -W`, keeping only installed packages. */

@@ -1,10 +1,10 @@
 // Surveys what decides the defaults that differ between hosts, or between new and existing clusters.
 
-import {controllerNamed} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {pamAdoptComment, vipHostKeyPath, vipSshRulesPath} from '../../core/deployed-choices.ts';
-import type {SurveyFacts} from '../../core/facts/survey.ts';
-import {slurmConfigDirectory} from '../../core/written-files.ts';
+import {pamAdoptComment, vipHostKeyPath, vipSshRulesPath} from '../../base/core/deployed-choices.ts';
+import type {SurveyFacts} from '../../base/core/facts/survey.ts';
+import {slurmConfigDirectory} from '../../base/core/written-files.ts';
+import {controllerNamed} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {SiteReader} from './site-reader.ts';
 
 type Facts = Pick<SurveyFacts, 'deployedSlurm' | 'vipSsh' | 'cgroupV1Writable'>;

@@ -1,12 +1,17 @@
 // Surveys a host's Unix groups, and the memberships that `setup` has granted there.
 
 import * as z from 'zod';
-import {publicConfigPath} from '../../config/public-config.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import {HpchaError} from '../../core/error.ts';
-import type {GroupFacts, UnixGroup} from '../../core/facts/survey.ts';
-import {type Membership, membershipRecordPath, membershipsOf, parseMembershipRecord} from '../../core/memberships.ts';
-import {t} from '../../text/phrases.ts';
+import {HpchaError} from '../../base/core/error.ts';
+import type {GroupFacts, UnixGroup} from '../../base/core/facts/survey.ts';
+import {
+  type Membership,
+  membershipRecordPath,
+  membershipsOf,
+  parseMembershipRecord,
+} from '../../base/core/memberships.ts';
+import {t} from '../../base/text/phrases.ts';
+import {publicConfigPath} from '../../engine/config/public-config.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {SiteReader} from './site-reader.ts';
 
 const groupFile = '/etc/group';

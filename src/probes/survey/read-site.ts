@@ -1,14 +1,14 @@
 // Surveys what the site has added to a host: lines in managed files, users, groups and GPUs. Requires root.
 
 import {basename} from 'node:path';
-import {userNames} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {Argv} from '../../core/argv.ts';
-import type {SurveyFacts} from '../../core/facts/survey.ts';
-import type {ReadCommand} from '../../core/read-command.ts';
-import {recordedAssociations, sacctmgrRecordDirectory} from '../../core/slurm-associations.ts';
-import {editableFiles, inProgressDirectory, lastWrittenDirectory} from '../../core/written-files.ts';
-import type {HostReader} from '../../transport/host.ts';
+import type {Argv} from '../../base/core/argv.ts';
+import type {SurveyFacts} from '../../base/core/facts/survey.ts';
+import type {ReadCommand} from '../../base/core/read-command.ts';
+import {recordedAssociations, sacctmgrRecordDirectory} from '../../base/core/slurm-associations.ts';
+import {editableFiles, inProgressDirectory, lastWrittenDirectory} from '../../base/core/written-files.ts';
+import {userNames} from '../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import type {HostReader} from '../../engine/transport/host.ts';
 import {defineCommand} from '../read-kit.ts';
 import {deployedPaths, readDeployed} from './read-deployed.ts';
 import {groupPaths, readGroups} from './read-groups.ts';

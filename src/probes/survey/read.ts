@@ -1,8 +1,8 @@
 // Surveys a host before and between phases: its system, its packages, and existing data that must not be overwritten.
 
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {GrafanaStatus, SurveyFacts} from '../../core/facts/survey.ts';
-import type {HostReader} from '../../transport/host.ts';
+import type {GrafanaStatus, SurveyFacts} from '../../base/core/facts/survey.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import type {HostReader} from '../../engine/transport/host.ts';
 import {parseTables} from '../host/parse.ts';
 import {countCpus, parseMemory, parseOsRelease} from '../host/parse-system-files.ts';
 import {completeStdout} from '../option-files.ts';

@@ -1,7 +1,7 @@
 // The access to a host that the parts of the site survey share.
 
-import type {Argv} from '../../core/argv.ts';
-import type {HostName} from '../../core/service.ts';
+import type {Argv} from '../../base/core/argv.ts';
+import type {HostName} from '../../base/core/service.ts';
 
 export type SiteReader = {
   readonly host: HostName;

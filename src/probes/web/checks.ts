@@ -1,8 +1,8 @@
 // The web checks that plans may name: the services respond directly and through nginx, and nginx's configuration is
 // valid.
 
-import {concat} from '../../core/message.ts';
-import {t} from '../../text/phrases.ts';
+import {concat} from '../../base/core/message.ts';
+import {t} from '../../base/text/phrases.ts';
 import {type CheckGroup, holds, listArg, no, textArg, unknown, yes} from '../check-group.ts';
 import {webFrontArgv, webHealthArgv, webSiteArgv} from './commands.ts';
 import {parseHealthReports, parseResponses} from './parse.ts';

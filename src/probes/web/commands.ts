@@ -1,9 +1,9 @@
 // The read commands for a controller's web services: their units, their health endpoints, nginx and the certificate.
 
-import type {Argv} from '../../core/argv.ts';
-import type {ReadCommand} from '../../core/read-command.ts';
-import type {WebServiceName} from '../../core/web/services.ts';
-import {webServices} from '../../core/web/services.ts';
+import type {Argv} from '../../base/core/argv.ts';
+import type {ReadCommand} from '../../base/core/read-command.ts';
+import type {WebServiceName} from '../../base/core/web/services.ts';
+import {webServices} from '../../base/core/web/services.ts';
 import {defineCommand} from '../read-kit.ts';
 import {unitShowCommand} from '../units.ts';
 

@@ -1,9 +1,9 @@
 // Judges the cluster's own CA, whose name constraints are fixed when it is created.
 
-import {namesForUsers} from '../../config/portal-names.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
-import type {WebFacts} from '../../core/facts/web.ts';
-import type {Finding} from '../../core/finding.ts';
+import type {WebFacts} from '../../base/core/facts/web.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import {namesForUsers} from '../../engine/config/portal-names.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 
 const usesOwnAuthority = ({web}: ClusterConfig): boolean => web.tls.mode === 'self-signed';
 

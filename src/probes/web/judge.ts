@@ -1,20 +1,20 @@
 // Judges the web services of all controllers, the nginx in front of them, and its certificate.
 
-import {presenceFromPeers} from '../../cluster/presence.ts';
-import {controllersWith} from '../../config/hosts.ts';
-import type {WebFacts, WebServiceFacts} from '../../core/facts/web.ts';
-import type {Finding, FindingCode, FindingParams} from '../../core/finding.ts';
-import {asFinding} from '../../core/finding.ts';
-import type {Message} from '../../core/message.ts';
-import type {Reading} from '../../core/reading.ts';
-import {notAsked} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
-import {isRunning} from '../../core/service.ts';
-import {readingOf} from '../../core/snapshot.ts';
-import {withheldAppFindings} from '../../core/web/app-isolation.ts';
-import {alertChannelCheck} from '../../core/web/services.ts';
-import {word} from '../../text/cells.ts';
-import {t} from '../../text/phrases.ts';
+import type {WebFacts, WebServiceFacts} from '../../base/core/facts/web.ts';
+import type {Finding, FindingCode, FindingParams} from '../../base/core/finding.ts';
+import {asFinding} from '../../base/core/finding.ts';
+import type {Message} from '../../base/core/message.ts';
+import type {Reading} from '../../base/core/reading.ts';
+import {notAsked} from '../../base/core/reading.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {isRunning} from '../../base/core/service.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import {withheldAppFindings} from '../../base/core/web/app-isolation.ts';
+import {alertChannelCheck} from '../../base/core/web/services.ts';
+import {word} from '../../base/text/cells.ts';
+import {t} from '../../base/text/phrases.ts';
+import {presenceFromPeers} from '../../engine/cluster/presence.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
 import type {CellFacts} from '../cells.ts';
 import {serviceCells} from '../cells.ts';
 import type {JudgeInput, ServiceJudgement} from '../judge-types.ts';

@@ -2,9 +2,9 @@
 
 import {X509Certificate} from 'node:crypto';
 import * as z from 'zod';
-import type {CertificateFacts} from '../../core/facts/web.ts';
-import type {Text} from '../../core/message.ts';
-import {t} from '../../text/phrases.ts';
+import type {CertificateFacts} from '../../base/core/facts/web.ts';
+import type {Text} from '../../base/core/message.ts';
+import {t} from '../../base/text/phrases.ts';
 
 export type HttpResponse = {
   /** The HTTP status, or null if there was no response. */

@@ -1,12 +1,12 @@
 // Reads the web services of one controller: their units, their health endpoints, nginx and the certificate.
 
-import {HpchaError} from '../../core/error.ts';
-import type {UnitFacts} from '../../core/facts/host.ts';
-import type {WebFacts, WebServiceFacts} from '../../core/facts/web.ts';
-import type {WebService} from '../../core/web/services.ts';
-import {webServices} from '../../core/web/services.ts';
-import {t} from '../../text/phrases.ts';
-import type {ReadResult} from '../../transport/host.ts';
+import {HpchaError} from '../../base/core/error.ts';
+import type {UnitFacts} from '../../base/core/facts/host.ts';
+import type {WebFacts, WebServiceFacts} from '../../base/core/facts/web.ts';
+import type {WebService} from '../../base/core/web/services.ts';
+import {webServices} from '../../base/core/web/services.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {ReadResult} from '../../engine/transport/host.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
 import {parseUnitShow} from '../units.ts';
 import {

@@ -1,11 +1,11 @@
 // Computes how many more controllers can fail before the portal is unavailable. It fails over through nginx and the
 // VIP.
 
-import {vipView} from '../../cluster/keepalived.ts';
-import {controllersWith} from '../../config/hosts.ts';
-import type {WebFacts, WebServiceFacts} from '../../core/facts/web.ts';
-import type {HostName} from '../../core/service.ts';
-import {isRunning} from '../../core/service.ts';
+import type {WebFacts, WebServiceFacts} from '../../base/core/facts/web.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {isRunning} from '../../base/core/service.ts';
+import {vipView} from '../../engine/cluster/keepalived.ts';
+import {controllersWith} from '../../engine/config/hosts.ts';
 import type {JudgeInput} from '../judge-types.ts';
 
 /** Whether the service responds and does not report itself as failed. */

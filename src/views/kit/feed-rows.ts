@@ -1,10 +1,10 @@
 // Draws an entry of the event feed as one line: its time, its location and the change.
 
-import {formatClock} from '../../core/quantity.ts';
-import type {VipLocation} from '../../core/vip-location.ts';
-import type {ConsoleState} from '../../state/console-state.ts';
-import type {CellSummary, FeedEntry} from '../../state/feed.ts';
-import {incidentText} from '../../text/incidents.ts';
+import {formatClock} from '../../base/core/quantity.ts';
+import type {VipLocation} from '../../base/core/vip-location.ts';
+import {incidentText} from '../../base/text/incidents.ts';
+import type {ConsoleState} from '../../terminal/state/console-state.ts';
+import type {CellSummary, FeedEntry} from '../../terminal/state/feed.ts';
 import {cell, type Row, span} from './row.ts';
 import type {Style} from './style.ts';
 import type {Tone} from './theme.ts';

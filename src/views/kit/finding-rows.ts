@@ -1,9 +1,9 @@
 // Draws a finding as a few lines, and formats its suggested fix.
 
-import type {Finding} from '../../core/finding.ts';
-import {remedyAction, remedyCommand} from '../../core/remedy.ts';
-import type {ConsoleState} from '../../state/console-state.ts';
-import {dialogOf} from '../../state/reduce-remedy.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import {remedyAction, remedyCommand} from '../../base/core/remedy.ts';
+import type {ConsoleState} from '../../terminal/state/console-state.ts';
+import {dialogOf} from '../../terminal/state/reduce-remedy.ts';
 import {cell, type Row, rowWidth, span} from './row.ts';
 import type {Style} from './style.ts';
 import {clean, wrap} from './text-width.ts';

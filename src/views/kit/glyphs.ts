@@ -1,6 +1,6 @@
 // The symbols on the screen, in Unicode and in ASCII for locales without UTF-8.
 
-import type {CellLevel, FindingLevel} from '../../core/level.ts';
+import type {CellLevel, FindingLevel} from '../../base/core/level.ts';
 
 export type GlyphSetName = 'unicode' | 'ascii';
 

@@ -1,8 +1,8 @@
 // A scrollable list that `/` filters by its displayed text. An item is shown completely or not at all.
 
-import {indexOfItem} from '../../state/cursor.ts';
-import type {Cursor} from '../../state/layers.ts';
-import {matchesFilter} from '../../state/list-order.ts';
+import {indexOfItem} from '../../terminal/state/cursor.ts';
+import type {Cursor} from '../../terminal/state/layers.ts';
+import {matchesFilter} from '../../terminal/state/list-order.ts';
 import type {Row} from './row.ts';
 
 export type Window = {readonly first: number; readonly end: number};

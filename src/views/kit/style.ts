@@ -1,11 +1,11 @@
 // The Style that every view receives: the theme, the symbols and the language.
 
-import type {Finding} from '../../core/finding.ts';
-import {type Language, type Message, type Text, translate} from '../../core/message.ts';
-import type {ParamsOf} from '../../core/message-catalogue.ts';
-import type {ThemeName} from '../../core/theme-name.ts';
-import {type UiTextId, uiText, type uiTexts} from '../../text/console.ts';
-import {findingText} from '../../text/findings.ts';
+import type {Finding} from '../../base/core/finding.ts';
+import {type Language, type Message, type Text, translate} from '../../base/core/message.ts';
+import type {ParamsOf} from '../../base/core/message-catalogue.ts';
+import type {ThemeName} from '../../base/core/theme-name.ts';
+import {type UiTextId, uiText, type uiTexts} from '../../base/text/console.ts';
+import {findingText} from '../../base/text/findings.ts';
 import {type GlyphSet, type GlyphSetName, glyphSets, toAscii} from './glyphs.ts';
 import {type Theme, themes} from './theme.ts';
 

@@ -1,7 +1,7 @@
 // Themes map tones to colours. Views use only tones, never colours. NO_COLOR selects the `mono` theme.
 
-import type {CellLevel, FindingLevel} from '../../core/level.ts';
-import type {ThemeName} from '../../core/theme-name.ts';
+import type {CellLevel, FindingLevel} from '../../base/core/level.ts';
+import type {ThemeName} from '../../base/core/theme-name.ts';
 
 /** The meanings that a span of text can have. */
 export const tones = [

@@ -1,11 +1,11 @@
 // Formats the facts of a service: their order, titles, units and values.
 
-import {formatAge, formatBytes, formatCount, formatDuration} from '../../core/quantity.ts';
-import type {ServiceId} from '../../core/service.ts';
-import {mapServices} from '../../core/service.ts';
-import type {Cell} from '../../core/verdict.ts';
-import {webServices} from '../../core/web/services.ts';
-import {uiTextIfAny} from '../../text/console.ts';
+import {formatAge, formatBytes, formatCount, formatDuration} from '../../base/core/quantity.ts';
+import type {ServiceId} from '../../base/core/service.ts';
+import {mapServices} from '../../base/core/service.ts';
+import type {Cell} from '../../base/core/verdict.ts';
+import {webServices} from '../../base/core/web/services.ts';
+import {uiTextIfAny} from '../../base/text/console.ts';
 import type {Style} from '../kit/style.ts';
 import type {Tone} from '../kit/theme.ts';
 

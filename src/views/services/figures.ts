@@ -1,11 +1,11 @@
 // Formatters for the values on the service pages. None returns an empty text: an unknown value is shown as such.
 
-import type {UnitFacts} from '../../core/facts/host.ts';
-import {formatAge, formatBytes, formatCount, formatDuration} from '../../core/quantity.ts';
-import type {Reading} from '../../core/reading.ts';
-import type {HostName, ServiceId} from '../../core/service.ts';
-import type {ConsoleState} from '../../state/console-state.ts';
-import {newestOf, type Series, seriesOf} from '../../state/series.ts';
+import type {UnitFacts} from '../../base/core/facts/host.ts';
+import {formatAge, formatBytes, formatCount, formatDuration} from '../../base/core/quantity.ts';
+import type {Reading} from '../../base/core/reading.ts';
+import type {HostName, ServiceId} from '../../base/core/service.ts';
+import type {ConsoleState} from '../../terminal/state/console-state.ts';
+import {newestOf, type Series, seriesOf} from '../../terminal/state/series.ts';
 import type {Style} from '../kit/style.ts';
 import {widthOf} from '../kit/text-width.ts';
 import type {Tone} from '../kit/theme.ts';

@@ -1,9 +1,9 @@
 // The table of bricks: status, pending heals and disk usage.
 
-import type {GlusterBrickFacts, GlusterVolumeFacts} from '../../core/facts/gluster.ts';
-import type {HostName} from '../../core/service.ts';
-import {readingOf} from '../../core/snapshot.ts';
-import {readingItem} from '../../state/reading-items.ts';
+import type {GlusterBrickFacts, GlusterVolumeFacts} from '../../base/core/facts/gluster.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import {readingItem} from '../../terminal/state/reading-items.ts';
 import type {Line} from '../kit/sections.ts';
 import {type TableCell, tableLines} from '../kit/table.ts';
 import {bytes, count, type SectionContext, yesNo} from './figures.ts';

@@ -1,13 +1,13 @@
 // The GlusterFS page: mounts, bricks, heal progress, peer connections and volume options.
 
-import {findPeerEntry} from '../../cluster/gluster-peers.ts';
-import type {GlusterFacts} from '../../core/facts/gluster.ts';
-import {formatAge, formatCount, formatDuration} from '../../core/quantity.ts';
-import type {HostName} from '../../core/service.ts';
-import {isRunning} from '../../core/service.ts';
-import {readingOf} from '../../core/snapshot.ts';
-import {readingItem} from '../../state/reading-items.ts';
-import {trendOf} from '../../state/trend.ts';
+import type {GlusterFacts} from '../../base/core/facts/gluster.ts';
+import {formatAge, formatCount, formatDuration} from '../../base/core/quantity.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {isRunning} from '../../base/core/service.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import {findPeerEntry} from '../../engine/cluster/gluster-peers.ts';
+import {readingItem} from '../../terminal/state/reading-items.ts';
+import {trendOf} from '../../terminal/state/trend.ts';
 import {cell, span} from '../kit/row.ts';
 import type {Line, Section} from '../kit/sections.ts';
 import {type TableCell, tableLines} from '../kit/table.ts';

@@ -1,12 +1,12 @@
 // A table with one column per controller. If a probe fails, its last known values are shown dimmed and marked.
 
-import {formatAge} from '../../core/quantity.ts';
-import {notAsked, type Reading} from '../../core/reading.ts';
-import type {HostName, ServiceId} from '../../core/service.ts';
-import {type PerHostFacts, type PerHostProbe, readingOf} from '../../core/snapshot.ts';
-import type {ConsoleState} from '../../state/console-state.ts';
-import {cellKey, staleMs} from '../../state/last-seen.ts';
-import {anyHost, readingItem} from '../../state/reading-items.ts';
+import {formatAge} from '../../base/core/quantity.ts';
+import {notAsked, type Reading} from '../../base/core/reading.ts';
+import type {HostName, ServiceId} from '../../base/core/service.ts';
+import {type PerHostFacts, type PerHostProbe, readingOf} from '../../base/core/snapshot.ts';
+import type {ConsoleState} from '../../terminal/state/console-state.ts';
+import {cellKey, staleMs} from '../../terminal/state/last-seen.ts';
+import {anyHost, readingItem} from '../../terminal/state/reading-items.ts';
 import {cell, type Row, span} from '../kit/row.ts';
 import type {Line} from '../kit/sections.ts';
 import type {Style} from '../kit/style.ts';

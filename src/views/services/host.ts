@@ -1,9 +1,9 @@
 // The hosts page: load, memory, clock, disks, units, pending restarts and leftovers.
 
-import type {DiskFacts, HostFacts} from '../../core/facts/host.ts';
-import {formatBytes, formatCount} from '../../core/quantity.ts';
-import type {HostName} from '../../core/service.ts';
-import {readingOf} from '../../core/snapshot.ts';
+import type {DiskFacts, HostFacts} from '../../base/core/facts/host.ts';
+import {formatBytes, formatCount} from '../../base/core/quantity.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
 import type {Section} from '../kit/sections.ts';
 import {type FactText, factTitle} from './facts.ts';
 import {

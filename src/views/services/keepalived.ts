@@ -1,10 +1,10 @@
 // The keepalived page: the VIP owner, the VRRP state and ARP entry of each controller, and recent state changes.
 
-import type {KeepalivedFacts} from '../../core/facts/keepalived.ts';
-import {formatAge, formatClock} from '../../core/quantity.ts';
-import type {HostName} from '../../core/service.ts';
-import {readingOf} from '../../core/snapshot.ts';
-import {readingItem} from '../../state/reading-items.ts';
+import type {KeepalivedFacts} from '../../base/core/facts/keepalived.ts';
+import {formatAge, formatClock} from '../../base/core/quantity.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import {readingItem} from '../../terminal/state/reading-items.ts';
 import type {Line, Section} from '../kit/sections.ts';
 import {tableLines} from '../kit/table.ts';
 import {type FactText, factTitle} from './facts.ts';

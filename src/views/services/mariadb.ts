@@ -1,11 +1,11 @@
 // The MariaDB Galera page: each member's view of the cluster, its replication progress, and how it would rejoin.
 
-import {type ForecastHost, forecastReturn, type ReturnForecast} from '../../cluster/galera-forecast.ts';
-import {committedSeqno, highestSeqno} from '../../cluster/galera-seqno.ts';
-import type {GaleraFacts} from '../../core/facts/galera.ts';
-import {formatCount} from '../../core/quantity.ts';
-import type {HostName} from '../../core/service.ts';
-import {readingOf} from '../../core/snapshot.ts';
+import type {GaleraFacts} from '../../base/core/facts/galera.ts';
+import {formatCount} from '../../base/core/quantity.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
+import {type ForecastHost, forecastReturn, type ReturnForecast} from '../../engine/cluster/galera-forecast.ts';
+import {committedSeqno, highestSeqno} from '../../engine/cluster/galera-seqno.ts';
 import type {Section} from '../kit/sections.ts';
 import type {Style} from '../kit/style.ts';
 import {type FactText, factTitle} from './facts.ts';

@@ -1,11 +1,11 @@
 // The Redis topology as each Sentinel or cluster node reports it, and the slot map.
 
-import {confirmsQuorum} from '../../cluster/redis-sentinel.ts';
-import type {RedisClusterNodeFacts, RedisFacts, SentinelFacts} from '../../core/facts/redis.ts';
-import {formatCount} from '../../core/quantity.ts';
-import type {HostName} from '../../core/service.ts';
-import {isRunning} from '../../core/service.ts';
-import {readingItem} from '../../state/reading-items.ts';
+import type {RedisClusterNodeFacts, RedisFacts, SentinelFacts} from '../../base/core/facts/redis.ts';
+import {formatCount} from '../../base/core/quantity.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {isRunning} from '../../base/core/service.ts';
+import {confirmsQuorum} from '../../engine/cluster/redis-sentinel.ts';
+import {readingItem} from '../../terminal/state/reading-items.ts';
 import type {Line} from '../kit/sections.ts';
 import type {Style} from '../kit/style.ts';
 import {type TableCell, tableLines} from '../kit/table.ts';

@@ -1,10 +1,10 @@
 // The Redis page: all instances, followed by the view of each Sentinel, or in cluster mode by the slot map and the view
 // of each node.
 
-import type {RedisInstanceFacts} from '../../core/facts/redis.ts';
-import {formatBytes, formatDuration} from '../../core/quantity.ts';
-import type {HostName} from '../../core/service.ts';
-import {readingOf} from '../../core/snapshot.ts';
+import type {RedisInstanceFacts} from '../../base/core/facts/redis.ts';
+import {formatBytes, formatDuration} from '../../base/core/quantity.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
 import type {Section} from '../kit/sections.ts';
 import type {Style} from '../kit/style.ts';
 import {type FactText, factTitle} from './facts.ts';

@@ -1,13 +1,13 @@
 // The page of one service: its status, its findings by severity, and its sections.
 
-import type {ServiceId} from '../../core/service.ts';
-import type {Cell, ServiceVerdict} from '../../core/verdict.ts';
-import {topLayer} from '../../state/console-state.ts';
-import {indexOfItem} from '../../state/cursor.ts';
-import {matchesFilter} from '../../state/list-order.ts';
-import {listedFindings} from '../../state/lists.ts';
-import {anyHost, readingItem} from '../../state/reading-items.ts';
-import {displayedFactKeys} from '../../text/console/hidden-facts.ts';
+import type {ServiceId} from '../../base/core/service.ts';
+import type {Cell, ServiceVerdict} from '../../base/core/verdict.ts';
+import {displayedFactKeys} from '../../base/text/console/hidden-facts.ts';
+import {topLayer} from '../../terminal/state/console-state.ts';
+import {indexOfItem} from '../../terminal/state/cursor.ts';
+import {matchesFilter} from '../../terminal/state/list-order.ts';
+import {listedFindings} from '../../terminal/state/lists.ts';
+import {anyHost, readingItem} from '../../terminal/state/reading-items.ts';
 import {findingRows} from '../kit/finding-rows.ts';
 import {windowRows} from '../kit/list.ts';
 import {cell, type Row, ruleRow, span, spread} from '../kit/row.ts';

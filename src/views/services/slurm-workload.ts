@@ -1,9 +1,9 @@
 // The workload sections of the Slurm page: nodes, jobs, usage by user and partitions.
 
-import type {SlurmClusterFacts} from '../../core/facts/slurm.ts';
-import {formatCount} from '../../core/quantity.ts';
-import {readingItem} from '../../state/reading-items.ts';
-import {waitingReason} from '../../text/job-reasons.ts';
+import type {SlurmClusterFacts} from '../../base/core/facts/slurm.ts';
+import {formatCount} from '../../base/core/quantity.ts';
+import {waitingReason} from '../../base/text/job-reasons.ts';
+import {readingItem} from '../../terminal/state/reading-items.ts';
 import {cell, span} from '../kit/row.ts';
 import type {Line} from '../kit/sections.ts';
 import {type TableCell, tableLines} from '../kit/table.ts';

@@ -1,13 +1,13 @@
 // The Slurm page: controllers, failover, accounting, nodes, jobs and partitions.
 
-import type {SlurmClusterFacts, SlurmFacts} from '../../core/facts/slurm.ts';
-import {isSharedFileSystem} from '../../core/file-systems.ts';
-import {formatAge, formatCount, formatDuration} from '../../core/quantity.ts';
-import type {HostName} from '../../core/service.ts';
-import {shortName} from '../../core/short-name.ts';
-import {leaseSeconds} from '../../core/slurm-lease.ts';
-import {trendOf} from '../../state/trend.ts';
-import {usesSlurmLease} from '../../text/console/hidden-facts.ts';
+import type {SlurmClusterFacts, SlurmFacts} from '../../base/core/facts/slurm.ts';
+import {isSharedFileSystem} from '../../base/core/file-systems.ts';
+import {formatAge, formatCount, formatDuration} from '../../base/core/quantity.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {shortName} from '../../base/core/short-name.ts';
+import {leaseSeconds} from '../../base/core/slurm-lease.ts';
+import {usesSlurmLease} from '../../base/text/console/hidden-facts.ts';
+import {trendOf} from '../../terminal/state/trend.ts';
 import type {Line, Section} from '../kit/sections.ts';
 import {type Fact, type FactText, factTitle} from './facts.ts';
 import {measurementHistory, orDash, type SectionContext, sharedValue, text, unit, yesNo} from './figures.ts';

@@ -1,10 +1,10 @@
 // What the pages for jobs, nodes and Slurm's tables share: the tabs, the status line and the visible part of a list.
 
-import {formatClock, formatCount} from '../../core/quantity.ts';
-import type {Layer, WorkloadListLayer} from '../../state/layers.ts';
-import {readingFor} from '../../state/workload.ts';
-import {tabOf, workloadTabs} from '../../state/workload-tabs.ts';
-import type {ListColumn, Locale} from '../../text/workload-columns.ts';
+import {formatClock, formatCount} from '../../base/core/quantity.ts';
+import type {ListColumn, Locale} from '../../base/text/workload-columns.ts';
+import type {Layer, WorkloadListLayer} from '../../terminal/state/layers.ts';
+import {readingFor} from '../../terminal/state/workload.ts';
+import {tabOf, workloadTabs} from '../../terminal/state/workload-tabs.ts';
 import {cell, type Row, span, spread} from '../kit/row.ts';
 import {clean, widthOf, wrap} from '../kit/text-width.ts';
 import type {Tone} from '../kit/theme.ts';

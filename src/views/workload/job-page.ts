@@ -1,9 +1,9 @@
 // One job: its facts, and below them its output, its errors or its script.
 
-import {type JobDetail, jobFiles} from '../../core/workload.ts';
-import type {JobLayer} from '../../state/layers.ts';
-import {readingFor} from '../../state/workload.ts';
-import {jobFacts} from '../../text/job-facts.ts';
+import {type JobDetail, jobFiles} from '../../base/core/workload.ts';
+import {jobFacts} from '../../base/text/job-facts.ts';
+import type {JobLayer} from '../../terminal/state/layers.ts';
+import {readingFor} from '../../terminal/state/workload.ts';
 import {cell, type Row, span} from '../kit/row.ts';
 import {wrap} from '../kit/text-width.ts';
 import {type Page, type PageContext, textPage} from '../page.ts';

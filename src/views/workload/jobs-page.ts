@@ -1,14 +1,14 @@
 // The list of jobs: the queue, or the finished jobs in the accounting.
 
-import type {Job} from '../../core/job.ts';
-import {memoizeByObject} from '../../core/memoize.ts';
-import {formatCount} from '../../core/quantity.ts';
-import {taskCount} from '../../core/slurm-job.ts';
-import {indexOfItem} from '../../state/cursor.ts';
-import type {JobsLayer} from '../../state/layers.ts';
-import {readingFor} from '../../state/workload.ts';
-import {jobKey, listedJobs} from '../../state/workload-items.ts';
-import {jobColumns} from '../../text/workload-columns.ts';
+import type {Job} from '../../base/core/job.ts';
+import {memoizeByObject} from '../../base/core/memoize.ts';
+import {formatCount} from '../../base/core/quantity.ts';
+import {taskCount} from '../../base/core/slurm-job.ts';
+import {jobColumns} from '../../base/text/workload-columns.ts';
+import {indexOfItem} from '../../terminal/state/cursor.ts';
+import type {JobsLayer} from '../../terminal/state/layers.ts';
+import {readingFor} from '../../terminal/state/workload.ts';
+import {jobKey, listedJobs} from '../../terminal/state/workload-items.ts';
 import {span} from '../kit/row.ts';
 import type {Style} from '../kit/style.ts';
 import type {Tone} from '../kit/theme.ts';

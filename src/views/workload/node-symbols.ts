@@ -1,7 +1,7 @@
 // The symbol and the colour of each node condition. The symbols alone distinguish them.
 
-import {formatCount} from '../../core/quantity.ts';
-import {type NodeCondition, nodeConditions} from '../../core/workload.ts';
+import {formatCount} from '../../base/core/quantity.ts';
+import {type NodeCondition, nodeConditions} from '../../base/core/workload.ts';
 import {type Row, type Span, span} from '../kit/row.ts';
 import type {Style} from '../kit/style.ts';
 

@@ -1,12 +1,12 @@
 // The compute nodes, as a grid with one symbol per node, or as a list.
 
-import {memoizeByObject} from '../../core/memoize.ts';
-import {conditionOf, type NodeCondition, type SlurmNode} from '../../core/workload.ts';
-import {indexOfItem} from '../../state/cursor.ts';
-import type {NodesLayer} from '../../state/layers.ts';
-import {readingFor} from '../../state/workload.ts';
-import {listedNodes, nodeKey} from '../../state/workload-items.ts';
-import {nodeColumns, nodeReasonText} from '../../text/workload-columns.ts';
+import {memoizeByObject} from '../../base/core/memoize.ts';
+import {conditionOf, type NodeCondition, type SlurmNode} from '../../base/core/workload.ts';
+import {nodeColumns, nodeReasonText} from '../../base/text/workload-columns.ts';
+import {indexOfItem} from '../../terminal/state/cursor.ts';
+import type {NodesLayer} from '../../terminal/state/layers.ts';
+import {readingFor} from '../../terminal/state/workload.ts';
+import {listedNodes, nodeKey} from '../../terminal/state/workload-items.ts';
 import {cell, type Row, span} from '../kit/row.ts';
 import {widthOf} from '../kit/text-width.ts';
 import type {Page, PageContext} from '../page.ts';

@@ -1,9 +1,9 @@
 // The pages of partitions, reservations, QOS and fair share, with the columns that Slurm's own commands print.
 
-import type {LayerOf} from '../../state/layers.ts';
-import {matchesFilter} from '../../state/list-order.ts';
-import {readingFor} from '../../state/workload.ts';
-import {tableCells} from '../../text/workload-columns.ts';
+import {tableCells} from '../../base/text/workload-columns.ts';
+import type {LayerOf} from '../../terminal/state/layers.ts';
+import {matchesFilter} from '../../terminal/state/list-order.ts';
+import {readingFor} from '../../terminal/state/workload.ts';
 import {cell, type Row, span} from '../kit/row.ts';
 import {widthOf} from '../kit/text-width.ts';
 import type {Tone} from '../kit/theme.ts';

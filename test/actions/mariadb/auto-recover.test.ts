@@ -7,9 +7,9 @@ import {recoverySteps} from '../../../src/actions/mariadb/deploy-recovery.ts';
 import {withHeldStop} from '../../../src/actions/mariadb/held-stops.ts';
 import {mariadbDrain} from '../../../src/actions/mariadb/leave.ts';
 import {stopMariadb} from '../../../src/actions/mariadb/stop.ts';
-import {zeroUuid} from '../../../src/cluster/mariadb.ts';
-import type {PastOperation} from '../../../src/core/past-operation.ts';
-import {planAfterStart} from '../../../src/web/helpers/galera/plan-after-start.ts';
+import type {PastOperation} from '../../../src/base/core/past-operation.ts';
+import {planAfterStart} from '../../../src/controller/galera-recovery/plan-after-start.ts';
+import {zeroUuid} from '../../../src/engine/cluster/mariadb.ts';
 import {codesOf, configOf, historyA, historyB, planOf, rested, running, stopped} from '../support/cluster.ts';
 import {crashed, failed, marked, type Node, primary, sceneOf, unseen, waiting, withUnit} from './recovery-scene.ts';
 

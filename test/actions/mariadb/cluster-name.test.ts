@@ -2,7 +2,7 @@
 
 import {expect, it} from 'vitest';
 import {serverSettings} from '../../../src/actions/mariadb/deploy-server.ts';
-import {galeraName} from '../../../src/cluster/galera-name.ts';
+import {galeraName} from '../../../src/engine/cluster/galera-name.ts';
 import {bareSnapshot, configOf} from '../support/cluster.ts';
 
 it.each([

@@ -2,8 +2,8 @@
 
 import {describe, expect, it} from 'vitest';
 import {decideGalera, type GaleraDecision} from '../../../src/actions/mariadb/deploy-decide.ts';
-import type {GaleraEvidence} from '../../../src/cluster/galera-bootstrap/evidence.ts';
-import type {GaleraFacts} from '../../../src/core/facts/galera.ts';
+import type {GaleraFacts} from '../../../src/base/core/facts/galera.ts';
+import type {GaleraEvidence} from '../../../src/engine/cluster/galera-bootstrap/evidence.ts';
 import {historyA, historyB, rested, running, stopped, unit} from '../support/cluster.ts';
 
 const zero = '00000000-0000-0000-0000-000000000000';

@@ -1,8 +1,8 @@
 // Database controllers in the states that a total outage leaves, as a snapshot for the planners and the judge.
 
-import type {ClusterConfig} from '../../../src/config/schema.ts';
-import type {GaleraFacts, GaleraRecoveryFacts} from '../../../src/core/facts/galera.ts';
-import type {Snapshot} from '../../../src/core/snapshot.ts';
+import type {GaleraFacts, GaleraRecoveryFacts} from '../../../src/base/core/facts/galera.ts';
+import type {Snapshot} from '../../../src/base/core/snapshot.ts';
+import type {ClusterConfig} from '../../../src/engine/config/schema.ts';
 import {bareSnapshot, historyA, lost, rested, running, seen, unit, withReadings} from '../support/cluster.ts';
 
 export type Node = {readonly facts: GaleraFacts | 'unseen'; readonly recovery?: Partial<GaleraRecoveryFacts>};

@@ -7,9 +7,9 @@ import {basename, join} from 'node:path';
 import {describe, expect, it, onTestFinished} from 'vitest';
 import {shellProgram} from '../../../src/actions/command-operations.ts';
 import {planPhases} from '../../../src/actions/setup.ts';
-import {lacksOptionalTls, tlsModeOf} from '../../../src/cluster/galera-tls.ts';
-import {maskContent} from '../../../src/core/secret.ts';
-import {replicationSettingsFile} from '../../../src/core/written-files.ts';
+import {maskContent} from '../../../src/base/core/secret.ts';
+import {replicationSettingsFile} from '../../../src/base/core/written-files.ts';
+import {lacksOptionalTls, tlsModeOf} from '../../../src/engine/cluster/galera-tls.ts';
 import {bareSnapshot, codesOf, configOf, planOf, running, seen, withReadings} from '../support/cluster.ts';
 
 const options = {

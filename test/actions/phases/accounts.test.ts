@@ -3,8 +3,8 @@
 
 import {describe, expect, it} from 'vitest';
 import {planPhases} from '../../../src/actions/setup.ts';
-import type {ClusterConfig} from '../../../src/config/schema.ts';
-import type {AccountIds} from '../../../src/core/facts/survey.ts';
+import type {AccountIds} from '../../../src/base/core/facts/survey.ts';
+import type {ClusterConfig} from '../../../src/engine/config/schema.ts';
 import {bareSnapshot, codesOf, configOf, planOf, seen, survey, withReadings} from '../support/cluster.ts';
 import {expectWords, findingOf} from '../support/words.ts';
 

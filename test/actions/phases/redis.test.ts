@@ -3,7 +3,7 @@
 import {expect, test} from 'vitest';
 import {slotRange} from '../../../src/actions/redis/cluster-create.ts';
 import {redisPhase} from '../../../src/actions/redis/deploy.ts';
-import type {RedisClusterNodeFacts} from '../../../src/core/facts/redis.ts';
+import type {RedisClusterNodeFacts} from '../../../src/base/core/facts/redis.ts';
 import {bareSnapshot, configOf, seen, survey, unit, withReadings} from '../support/cluster.ts';
 import {fileOn, instance, partOf, redis, refusedCodes} from '../support/parts.ts';
 

@@ -3,7 +3,7 @@
 import {describe, expect, it} from 'vitest';
 import {slurmPhase} from '../../../src/actions/slurm/deploy.ts';
 import {trackingNotes} from '../../../src/actions/slurm/process-tracking.ts';
-import {pamAdoptComment} from '../../../src/core/deployed-choices.ts';
+import {pamAdoptComment} from '../../../src/base/core/deployed-choices.ts';
 import {configOf} from '../support/cluster.ts';
 import {surveyed} from '../support/surveyed.ts';
 

@@ -3,7 +3,7 @@
 
 import {describe, expect, test} from 'vitest';
 import {slurmPhase} from '../../../src/actions/slurm/deploy.ts';
-import type {Step} from '../../../src/core/plan.ts';
+import type {Step} from '../../../src/base/core/plan.ts';
 import {bareSnapshot, configOf, lost, seen, survey, unit, withReadings} from '../support/cluster.ts';
 import {controller} from '../support/healthy.ts';
 import {fileOn, partOf, refusedCodes, slurm} from '../support/parts.ts';

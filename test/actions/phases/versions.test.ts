@@ -4,8 +4,8 @@ import {describe, expect, it} from 'vitest';
 import {volumeOptions} from '../../../src/actions/glusterfs/volume-options.ts';
 import {siteFirewallCommands} from '../../../src/actions/host/deploy-site-firewall.ts';
 import {planPhases} from '../../../src/actions/setup.ts';
-import type {SurveyFacts} from '../../../src/core/facts/survey.ts';
-import type {Plan} from '../../../src/core/plan.ts';
+import type {SurveyFacts} from '../../../src/base/core/facts/survey.ts';
+import type {Plan} from '../../../src/base/core/plan.ts';
 import {bareSnapshot, configOf, planOf, seen, survey} from '../support/cluster.ts';
 
 /** The whole setup of bare machines that are all like this. */

@@ -3,7 +3,7 @@
 import {expect, it} from 'vitest';
 import {parse} from 'yaml';
 import {prometheusFiles} from '../../../src/actions/web/deploy-prometheus.ts';
-import {maskContent} from '../../../src/core/secret.ts';
+import {maskContent} from '../../../src/base/core/secret.ts';
 import {yamlProblems} from '../../docs/support/yaml-examples.ts';
 import {configOf} from '../support/cluster.ts';
 

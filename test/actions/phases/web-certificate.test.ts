@@ -18,8 +18,8 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, beforeEach, describe, expect, test} from 'vitest';
 import {renderPlain} from '../../../src/actions/render.ts';
-import {createCertificateAuthority} from '../../../src/runner/certificate-authority.ts';
-import {constrainAuthority} from '../../../src/runner/portal-authority.ts';
+import {createCertificateAuthority} from '../../../src/engine/runner/certificate-authority.ts';
+import {constrainAuthority} from '../../../src/engine/runner/portal-authority.ts';
 
 const names = 'DNS:hpc.example.org,DNS:server1,IP:10.0.0.100';
 let directory = '';

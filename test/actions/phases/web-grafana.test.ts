@@ -7,10 +7,10 @@ import {join} from 'node:path';
 import {afterEach, beforeEach, describe, expect, test} from 'vitest';
 import {renderPlain} from '../../../src/actions/render.ts';
 import {webPhase} from '../../../src/actions/web/deploy.ts';
-import type {GrafanaStatus} from '../../../src/core/facts/survey.ts';
-import {revealContent, Secret} from '../../../src/core/secret.ts';
-import type {Snapshot} from '../../../src/core/snapshot.ts';
-import {findingText} from '../../../src/text/findings.ts';
+import type {GrafanaStatus} from '../../../src/base/core/facts/survey.ts';
+import {revealContent, Secret} from '../../../src/base/core/secret.ts';
+import type {Snapshot} from '../../../src/base/core/snapshot.ts';
+import {findingText} from '../../../src/base/text/findings.ts';
 import {bareSnapshot, configOf, seen, survey, withReadings} from '../support/cluster.ts';
 import {fileOn, filesOf, partOf} from '../support/parts.ts';
 

@@ -3,13 +3,13 @@
 import {describe, expect, test} from 'vitest';
 import {stopAction} from '../../../src/actions/stop.ts';
 import {webPhase} from '../../../src/actions/web/deploy.ts';
-import type {ClusterConfig} from '../../../src/config/schema.ts';
-import type {Step} from '../../../src/core/plan.ts';
-import {maskContent, revealContent, Secret, secretsIn} from '../../../src/core/secret.ts';
-import {tokenKey} from '../../../src/core/token-key.ts';
-import {webServices} from '../../../src/core/web/services.ts';
-import {limitsOf} from '../../../src/web/app/listen.ts';
-import {webSettingsSchema} from '../../../src/web/settings.ts';
+import type {Step} from '../../../src/base/core/plan.ts';
+import {maskContent, revealContent, Secret, secretsIn} from '../../../src/base/core/secret.ts';
+import {tokenKey} from '../../../src/base/core/token-key.ts';
+import {webServices} from '../../../src/base/core/web/services.ts';
+import type {ClusterConfig} from '../../../src/engine/config/schema.ts';
+import {limitsOf} from '../../../src/portal/app/listen.ts';
+import {webSettingsSchema} from '../../../src/portal/settings.ts';
 import {bareSnapshot, configOf, planOf} from '../support/cluster.ts';
 import {fileOn, filesOf, partOf} from '../support/parts.ts';
 

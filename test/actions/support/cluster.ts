@@ -1,14 +1,14 @@
 // Configurations and snapshots to plan from: three controllers, new or deployed, as the probes would read them.
 
-import {resolveConfig} from '../../../src/config/resolve.ts';
-import {type ClusterConfig, clusterSchema} from '../../../src/config/schema.ts';
-import type {GaleraFacts} from '../../../src/core/facts/galera.ts';
-import type {GlusterFacts} from '../../../src/core/facts/gluster.ts';
-import type {UnitFacts} from '../../../src/core/facts/host.ts';
-import type {SurveyFacts} from '../../../src/core/facts/survey.ts';
-import type {Plan, PlanResult, Step} from '../../../src/core/plan.ts';
-import type {Reading} from '../../../src/core/reading.ts';
-import {emptySnapshot, type Snapshot} from '../../../src/core/snapshot.ts';
+import type {GaleraFacts} from '../../../src/base/core/facts/galera.ts';
+import type {GlusterFacts} from '../../../src/base/core/facts/gluster.ts';
+import type {UnitFacts} from '../../../src/base/core/facts/host.ts';
+import type {SurveyFacts} from '../../../src/base/core/facts/survey.ts';
+import type {Plan, PlanResult, Step} from '../../../src/base/core/plan.ts';
+import type {Reading} from '../../../src/base/core/reading.ts';
+import {emptySnapshot, type Snapshot} from '../../../src/base/core/snapshot.ts';
+import {resolveConfig} from '../../../src/engine/config/resolve.ts';
+import {type ClusterConfig, clusterSchema} from '../../../src/engine/config/schema.ts';
 
 export const historyA = 'd612cea9-e707-11f1-a5f2-8f10a0a773d5';
 export const historyB = '0f0f0f0f-e707-11f1-a5f2-8f10a0a773d5';

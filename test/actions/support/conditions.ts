@@ -3,9 +3,9 @@
 
 import {describe, expect, it} from 'vitest';
 import type {Phase} from '../../../src/actions/phase.ts';
-import type {ClusterConfig} from '../../../src/config/schema.ts';
-import type {Finding} from '../../../src/core/finding.ts';
-import type {Snapshot} from '../../../src/core/snapshot.ts';
+import type {Finding} from '../../../src/base/core/finding.ts';
+import type {Snapshot} from '../../../src/base/core/snapshot.ts';
+import type {ClusterConfig} from '../../../src/engine/config/schema.ts';
 import {bareSnapshot} from './cluster.ts';
 import {expectWords, findingOf, saidBy, type Words} from './words.ts';
 

@@ -3,13 +3,13 @@
 import {configurableAccounts} from '../../../src/actions/outdated-file/secret-places.ts';
 import {filesWrittenBy} from '../../../src/actions/reference-copies.ts';
 import {plannerOf} from '../../../src/actions/registry.ts';
-import {secretValues} from '../../../src/config/public-config.ts';
-import type {ClusterConfig} from '../../../src/config/schema.ts';
-import {generatedSecretPath, revealContent, Secret} from '../../../src/core/secret.ts';
-import type {Snapshot} from '../../../src/core/snapshot.ts';
-import {lastWrittenDirectory} from '../../../src/core/written-files.ts';
-import {readDeployed} from '../../../src/operate/read-deployed.ts';
-import {generatedSecretNames} from '../../../src/runner/generated-secrets.ts';
+import {generatedSecretPath, revealContent, Secret} from '../../../src/base/core/secret.ts';
+import type {Snapshot} from '../../../src/base/core/snapshot.ts';
+import {lastWrittenDirectory} from '../../../src/base/core/written-files.ts';
+import {secretValues} from '../../../src/engine/config/public-config.ts';
+import type {ClusterConfig} from '../../../src/engine/config/schema.ts';
+import {readDeployed} from '../../../src/engine/operate/read-deployed.ts';
+import {generatedSecretNames} from '../../../src/engine/runner/generated-secrets.ts';
 import {bareSnapshot, planOf} from './cluster.ts';
 
 export type DeployedHosts = {

@@ -1,7 +1,7 @@
 // Follows a plan step by step, and keeps track of the units that it has stopped.
 
-import type {Check} from '../../../src/core/check.ts';
-import type {Plan} from '../../../src/core/plan.ts';
+import type {Check} from '../../../src/base/core/check.ts';
+import type {Plan} from '../../../src/base/core/plan.ts';
 
 const unitsOfChecks: readonly (readonly [RegExp, string])[] = [
   [/^galera-(synced|primary|size|at-least|same-cluster)$/, 'mariadb.service'],

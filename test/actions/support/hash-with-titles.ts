@@ -1,8 +1,8 @@
 // The plan hash of versions that still hashed titles. It proves that an old run log is read back exactly as written.
 
 import {createHash} from 'node:crypto';
-import {isRecord} from '../../../src/core/json.ts';
-import type {Plan} from '../../../src/core/plan.ts';
+import {isRecord} from '../../../src/base/core/json.ts';
+import type {Plan} from '../../../src/base/core/plan.ts';
 
 /** Only for plans that are too small to be packed. */
 export function hashWithTitles({action, stages, steps, decidedBy}: Plan): string {

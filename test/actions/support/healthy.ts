@@ -1,9 +1,9 @@
 // A healthy cluster of three controllers with every service, for tests of actions that move a role.
 
-import type {KeepalivedFacts} from '../../../src/core/facts/keepalived.ts';
-import type {RedisFacts} from '../../../src/core/facts/redis.ts';
-import type {SlurmFacts} from '../../../src/core/facts/slurm.ts';
-import type {Snapshot} from '../../../src/core/snapshot.ts';
+import type {KeepalivedFacts} from '../../../src/base/core/facts/keepalived.ts';
+import type {RedisFacts} from '../../../src/base/core/facts/redis.ts';
+import type {SlurmFacts} from '../../../src/base/core/facts/slurm.ts';
+import type {Snapshot} from '../../../src/base/core/snapshot.ts';
 import {bareSnapshot, configOf, gluster, running, seen, unit, withReadings} from './cluster.ts';
 import {instance, slurm} from './parts.ts';
 import {withVolume} from './volume.ts';

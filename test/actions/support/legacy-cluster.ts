@@ -1,11 +1,11 @@
 // A cluster that was built by the replaced shell scripts, as recorded on `lab up --like legacy`.
 
 import {readFileSync} from 'node:fs';
-import {resolveConfig} from '../../../src/config/resolve.ts';
-import {clusterSchema} from '../../../src/config/schema.ts';
-import {HpchaError} from '../../../src/core/error.ts';
-import {describeCluster} from '../../../src/discover/describe.ts';
-import {explore} from '../../../src/discover/explore.ts';
+import {HpchaError} from '../../../src/base/core/error.ts';
+import {resolveConfig} from '../../../src/engine/config/resolve.ts';
+import {clusterSchema} from '../../../src/engine/config/schema.ts';
+import {describeCluster} from '../../../src/terminal/discover/describe.ts';
+import {explore} from '../../../src/terminal/discover/explore.ts';
 
 const recorded = readFileSync(new URL('../../fixtures/legacy-cluster.json', import.meta.url), 'utf8');
 

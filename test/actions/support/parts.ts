@@ -1,11 +1,11 @@
 // Helpers of the phase tests: the part of one phase, the text of a file that a plan writes, Redis and Slurm readings.
 
 import type {PhasePart} from '../../../src/actions/phase.ts';
-import type {RedisFacts, RedisInstanceFacts} from '../../../src/core/facts/redis.ts';
-import type {SlurmFacts} from '../../../src/core/facts/slurm.ts';
-import type {ManagedFile} from '../../../src/core/operation.ts';
-import type {Step} from '../../../src/core/plan.ts';
-import {maskContent} from '../../../src/core/secret.ts';
+import type {RedisFacts, RedisInstanceFacts} from '../../../src/base/core/facts/redis.ts';
+import type {SlurmFacts} from '../../../src/base/core/facts/slurm.ts';
+import type {ManagedFile} from '../../../src/base/core/operation.ts';
+import type {Step} from '../../../src/base/core/plan.ts';
+import {maskContent} from '../../../src/base/core/secret.ts';
 import {unit} from './cluster.ts';
 
 export type Part = Extract<PhasePart, {kind: 'part'}>;

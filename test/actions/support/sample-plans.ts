@@ -3,10 +3,10 @@
 import {drills} from '../../../src/actions/drills/catalogue.ts';
 import {plannerOf} from '../../../src/actions/registry.ts';
 import {rotations} from '../../../src/actions/rotate/catalogue.ts';
-import type {ClusterConfig} from '../../../src/config/schema.ts';
-import type {ActionInput} from '../../../src/core/action-form.ts';
-import type {Plan} from '../../../src/core/plan.ts';
-import type {Snapshot} from '../../../src/core/snapshot.ts';
+import type {ActionInput} from '../../../src/base/core/action-form.ts';
+import type {Plan} from '../../../src/base/core/plan.ts';
+import type {Snapshot} from '../../../src/base/core/snapshot.ts';
+import type {ClusterConfig} from '../../../src/engine/config/schema.ts';
 import {hostFacts} from '../../probes/support/readings.ts';
 import {bareSnapshot, configOf, planOf, rested, seen, survey, unit, withLoginNode, withReadings} from './cluster.ts';
 import {controller, healthy, config as healthyConfig, hosts, vrrp} from './healthy.ts';

@@ -1,6 +1,6 @@
 // Snapshots of a deployed cluster, for plans that change its members or its release.
 
-import type {Snapshot} from '../../../src/core/snapshot.ts';
+import type {Snapshot} from '../../../src/base/core/snapshot.ts';
 import {bareSnapshot, configOf, gluster, lost, running, seen, survey, withReadings} from './cluster.ts';
 import {healthy} from './healthy.ts';
 

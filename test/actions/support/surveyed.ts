@@ -1,8 +1,8 @@
 // Snapshots in which the survey of each host is chosen by the test.
 
-import type {ClusterConfig} from '../../../src/config/schema.ts';
-import type {SurveyFacts} from '../../../src/core/facts/survey.ts';
-import type {Snapshot} from '../../../src/core/snapshot.ts';
+import type {SurveyFacts} from '../../../src/base/core/facts/survey.ts';
+import type {Snapshot} from '../../../src/base/core/snapshot.ts';
+import type {ClusterConfig} from '../../../src/engine/config/schema.ts';
 import {bareSnapshot, seen, survey, withReadings} from './cluster.ts';
 
 type Found = Partial<SurveyFacts>;

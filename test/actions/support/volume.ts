@@ -1,7 +1,7 @@
 // A replica 3 volume as one controller reports it, for tests that change one of its bricks.
 
-import type {GlusterBrickFacts, GlusterVolumeFacts} from '../../../src/core/facts/gluster.ts';
-import type {Snapshot} from '../../../src/core/snapshot.ts';
+import type {GlusterBrickFacts, GlusterVolumeFacts} from '../../../src/base/core/facts/gluster.ts';
+import type {Snapshot} from '../../../src/base/core/snapshot.ts';
 import {seen} from './cluster.ts';
 
 export type VolumeOptions = {

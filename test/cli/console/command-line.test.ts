@@ -1,8 +1,8 @@
 // The console's `:` line: the commands of the command line, the console's own commands, and Tab completion.
 
 import {describe, expect, it} from 'vitest';
-import {readLine, splitWords} from '../../../src/cli/console/command-line.ts';
-import {completeLine} from '../../../src/cli/console/complete-line.ts';
+import {readLine, splitWords} from '../../../src/terminal/cli/console/command-line.ts';
+import {completeLine} from '../../../src/terminal/cli/console/complete-line.ts';
 import {buildSummary} from '../../state/builders/state.ts';
 
 const summary = buildSummary();

@@ -4,9 +4,9 @@ import {appendFileSync, mkdtempSync, readFileSync, rmSync, statSync} from 'node:
 import {tmpdir} from 'node:os';
 import path from 'node:path';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
-import {openMemory} from '../../../src/cli/console/console-memory.ts';
-import {storedLines} from '../../../src/cli/console/stored-lines.ts';
-import type {Alert} from '../../../src/state/alerts.ts';
+import {openMemory} from '../../../src/terminal/cli/console/console-memory.ts';
+import {storedLines} from '../../../src/terminal/cli/console/stored-lines.ts';
+import type {Alert} from '../../../src/terminal/state/alerts.ts';
 
 let folder = '';
 beforeEach(() => {

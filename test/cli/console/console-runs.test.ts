@@ -4,12 +4,12 @@ import {mkdtemp, rm, writeFile} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
-import {attachRun, cancelRun, listRuns} from '../../../src/cli/console/cluster-runs.ts';
-import type {HpchaError} from '../../../src/core/error.ts';
-import type {RunEvent} from '../../../src/core/run-event.ts';
-import {cancelRequestedBy} from '../../../src/runner/record/cancel-request.ts';
-import {makeRunDirectory, stateDirectory} from '../../../src/runner/record/run-directory.ts';
-import {processStart, writeMeta} from '../../../src/runner/record/run-meta.ts';
+import type {HpchaError} from '../../../src/base/core/error.ts';
+import type {RunEvent} from '../../../src/base/core/run-event.ts';
+import {cancelRequestedBy} from '../../../src/engine/runner/record/cancel-request.ts';
+import {makeRunDirectory, stateDirectory} from '../../../src/engine/runner/record/run-directory.ts';
+import {processStart, writeMeta} from '../../../src/engine/runner/record/run-meta.ts';
+import {attachRun, cancelRun, listRuns} from '../../../src/terminal/cli/console/cluster-runs.ts';
 import {buildPlan} from '../../state/builders/state.ts';
 
 let env: {readonly XDG_STATE_HOME: string};

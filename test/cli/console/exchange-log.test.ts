@@ -1,10 +1,10 @@
 // The commands and output behind a reading are logged verbatim, including failures, and are bounded in size.
 
 import {describe, expect, it} from 'vitest';
-import {HpchaError} from '../../../src/core/error.ts';
-import type {ReadCommand} from '../../../src/core/read-command.ts';
-import {ExchangeLog} from '../../../src/monitor/exchange-log.ts';
-import type {HostConnection, HostReader} from '../../../src/transport/host.ts';
+import {HpchaError} from '../../../src/base/core/error.ts';
+import type {ReadCommand} from '../../../src/base/core/read-command.ts';
+import {ExchangeLog} from '../../../src/engine/monitor/exchange-log.ts';
+import type {HostConnection, HostReader} from '../../../src/engine/transport/host.ts';
 
 const look: ReadCommand = {name: 'peers', argv: ['gluster', 'peer', "it's"], privileged: true, timeoutMs: 1000};
 const signal = new AbortController().signal;

@@ -1,13 +1,13 @@
 // Several clusters in one console: one is shown, all are monitored, and each has its own mode.
 
 import {describe, expect, it} from 'vitest';
-import type {OpenSite} from '../../../src/cli/console/open-site.ts';
-import {siteFront} from '../../../src/cli/console/sites.ts';
-import type {ConsoleDeps} from '../../../src/state/console-deps.ts';
-import type {ConsoleEvent} from '../../../src/state/console-event.ts';
-import {topLayer} from '../../../src/state/console-state.ts';
-import type {Effect} from '../../../src/state/reduction.ts';
-import {createStore} from '../../../src/state/store.ts';
+import type {OpenSite} from '../../../src/terminal/cli/console/open-site.ts';
+import {siteFront} from '../../../src/terminal/cli/console/sites.ts';
+import type {ConsoleDeps} from '../../../src/terminal/state/console-deps.ts';
+import type {ConsoleEvent} from '../../../src/terminal/state/console-event.ts';
+import {topLayer} from '../../../src/terminal/state/console-state.ts';
+import type {Effect} from '../../../src/terminal/state/reduction.ts';
+import {createStore} from '../../../src/terminal/state/store.ts';
 import {buildFinding, buildJudgement, startOfTest} from '../../state/builders/judgement.ts';
 import {buildState, buildSummary} from '../../state/builders/state.ts';
 

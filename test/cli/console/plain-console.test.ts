@@ -2,11 +2,11 @@
 
 import {PassThrough} from 'node:stream';
 import {describe, expect, it, vi} from 'vitest';
-import {readLine} from '../../../src/cli/console/command-line.ts';
-import {completeLine} from '../../../src/cli/console/complete-line.ts';
-import {runPlainConsole} from '../../../src/cli/console/plain-console.ts';
-import type {Judgement} from '../../../src/core/verdict.ts';
-import type {ConsoleDeps} from '../../../src/state/console-deps.ts';
+import type {Judgement} from '../../../src/base/core/verdict.ts';
+import {readLine} from '../../../src/terminal/cli/console/command-line.ts';
+import {completeLine} from '../../../src/terminal/cli/console/complete-line.ts';
+import {runPlainConsole} from '../../../src/terminal/cli/console/plain-console.ts';
+import type {ConsoleDeps} from '../../../src/terminal/state/console-deps.ts';
 import {buildFinding, buildJudgement, startOfTest} from '../../state/builders/judgement.ts';
 import {buildActionPlan, buildSummary} from '../../state/builders/state.ts';
 

@@ -1,11 +1,11 @@
 // Probes as tasks of the poller: which hosts are queried, and what happens when a controller is unresponsive.
 
 import {describe, expect, it} from 'vitest';
-import {HpchaError} from '../../../src/core/error.ts';
-import type {Snapshot} from '../../../src/core/snapshot.ts';
-import {readingOf} from '../../../src/core/snapshot.ts';
-import {initialSnapshot, pollTasks} from '../../../src/monitor/poll-tasks.ts';
-import type {HostConnection, HostReader} from '../../../src/transport/host.ts';
+import {HpchaError} from '../../../src/base/core/error.ts';
+import type {Snapshot} from '../../../src/base/core/snapshot.ts';
+import {readingOf} from '../../../src/base/core/snapshot.ts';
+import {initialSnapshot, pollTasks} from '../../../src/engine/monitor/poll-tasks.ts';
+import type {HostConnection, HostReader} from '../../../src/engine/transport/host.ts';
 import {labConfig} from '../../support/lab-config.ts';
 
 const config = labConfig();

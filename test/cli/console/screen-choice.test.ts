@@ -1,7 +1,7 @@
 // The console chooses its language, glyphs and theme from the environment.
 
 import {describe, expect, it} from 'vitest';
-import {chooseScreen} from '../../../src/cli/console/terminal.ts';
+import {chooseScreen} from '../../../src/terminal/cli/console/terminal.ts';
 
 const utf8 = {LANG: 'en_US.UTF-8', TERM: 'xterm-256color'};
 

@@ -2,11 +2,11 @@
 
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {nextWords} from '../../../src/cli/next-words.ts';
-import {type Meaning, oldScripts, oldWords} from '../../../src/cli/old-lines/aliases.ts';
-import {translateLine} from '../../../src/cli/old-lines/translate.ts';
-import {buildProgram, runProgram} from '../../../src/cli/program.ts';
-import {type Text, translate} from '../../../src/core/message.ts';
+import {type Text, translate} from '../../../src/base/core/message.ts';
+import {nextWords} from '../../../src/terminal/cli/next-words.ts';
+import {type Meaning, oldScripts, oldWords} from '../../../src/terminal/cli/old-lines/aliases.ts';
+import {translateLine} from '../../../src/terminal/cli/old-lines/translate.ts';
+import {buildProgram, runProgram} from '../../../src/terminal/cli/program.ts';
 import {fakeIo} from '../fake-io.ts';
 import {rows} from './rows.ts';
 

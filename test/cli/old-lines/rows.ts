@@ -314,6 +314,6 @@ export const rows: readonly Row[] = [
   {row: 'galera_new_cluster', lines: [{old: 'galera_new_cluster', today: 'bootstrap-galera'}]},
   // The phases write these logs under the same names.
   {row: 'cat /var/log/multihead_cluster/phase2_mariadb.log', lines: []},
-  // The web services handle these themselves (test/web).
+  // The web services handle these themselves (test/portal).
   {row: 'curl -k https://VIP/api/auth/health', lines: []},
 ];

@@ -6,7 +6,7 @@ import {tmpdir} from 'node:os';
 import {basename, join, relative, resolve} from 'node:path';
 import {promisify} from 'node:util';
 import {afterAll, beforeAll, expect, it} from 'vitest';
-import {oldScripts} from '../../../src/cli/old-lines/aliases.ts';
+import {oldScripts} from '../../../src/terminal/cli/old-lines/aliases.ts';
 
 const run = promisify(execFile);
 const compat = resolve(import.meta.dirname, '../../../compat');

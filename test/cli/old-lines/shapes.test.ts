@@ -1,11 +1,11 @@
 // The JSON output of the legacy scripts keeps its field names and values.
 
 import {describe, expect, it} from 'vitest';
-import {compactHealth, oldHealthJson} from '../../../src/cli/old-lines/health-shapes.ts';
-import {oldStatusJson, uptimeText} from '../../../src/cli/old-lines/json-shapes.ts';
-import type {WebFacts, WebServiceFacts} from '../../../src/core/facts/web.ts';
-import {webServices} from '../../../src/core/web/services.ts';
-import {judge} from '../../../src/monitor/judge.ts';
+import type {WebFacts, WebServiceFacts} from '../../../src/base/core/facts/web.ts';
+import {webServices} from '../../../src/base/core/web/services.ts';
+import {judge} from '../../../src/engine/monitor/judge.ts';
+import {compactHealth, oldHealthJson} from '../../../src/terminal/cli/old-lines/health-shapes.ts';
+import {oldStatusJson, uptimeText} from '../../../src/terminal/cli/old-lines/json-shapes.ts';
 import {at, configOf, healthy, lost, seen, unit, unreachable, withHost} from '../../probes/support/readings.ts';
 
 const config = configOf();

@@ -5,7 +5,7 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {gunzipSync, gzipSync} from 'node:zlib';
 import {expect, it, onTestFinished} from 'vitest';
-import {readRecording} from '../../../src/cli/read-recording.ts';
+import {readRecording} from '../../../src/terminal/cli/read-recording.ts';
 
 const example = readFileSync(new URL('../../../examples/failover.hpcha', import.meta.url));
 const [head] = String(gunzipSync(example)).split('\n', 1);

@@ -5,11 +5,11 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {gunzipSync, gzipSync} from 'node:zlib';
 import {afterAll, describe, expect, it} from 'vitest';
-import {recordingsDirectory, startFlightRecorder} from '../../../src/cli/console/flight-recorder.ts';
-import {readRecording} from '../../../src/cli/read-recording.ts';
-import type {Judgement} from '../../../src/core/verdict.ts';
-import type {ConsoleEvent} from '../../../src/state/console-event.ts';
-import {ReplayPlayer} from '../../../src/state/replay-player.ts';
+import type {Judgement} from '../../../src/base/core/verdict.ts';
+import {recordingsDirectory, startFlightRecorder} from '../../../src/terminal/cli/console/flight-recorder.ts';
+import {readRecording} from '../../../src/terminal/cli/read-recording.ts';
+import type {ConsoleEvent} from '../../../src/terminal/state/console-event.ts';
+import {ReplayPlayer} from '../../../src/terminal/state/replay-player.ts';
 import {buildJudgement} from '../../state/builders/judgement.ts';
 import {buildSummary} from '../../state/builders/state.ts';
 

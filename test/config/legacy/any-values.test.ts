@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import {expect, it} from 'vitest';
 import {parse, stringify} from 'yaml';
-import {reviewConfig} from '../../../src/config/load.ts';
+import {reviewConfig} from '../../../src/engine/config/load.ts';
 import {oldSample} from './old-sample.ts';
 
 type Tree = Record<string, unknown>;

@@ -1,11 +1,11 @@
 // Every key of the legacy format: what becomes of it, and its value in the current format.
 
 import {describe, expect, it} from 'vitest';
-import {patternName} from '../../../src/config/legacy/key-pattern.ts';
-import {valueAt} from '../../../src/config/legacy/old-file.ts';
-import {translateLegacyFile} from '../../../src/config/legacy/translate.ts';
-import {keyPathOf} from '../../../src/config/read-key.ts';
-import {parseYaml} from '../../../src/config/yaml-source.ts';
+import {patternName} from '../../../src/engine/config/legacy/key-pattern.ts';
+import {valueAt} from '../../../src/engine/config/legacy/old-file.ts';
+import {translateLegacyFile} from '../../../src/engine/config/legacy/translate.ts';
+import {keyPathOf} from '../../../src/engine/config/read-key.ts';
+import {parseYaml} from '../../../src/engine/config/yaml-source.ts';
 
 type Row = readonly [keys: string, value: unknown, fate: string, today?: Readonly<Record<string, unknown>>];
 

@@ -2,10 +2,10 @@
 
 import {describe, expect, it} from 'vitest';
 import {planPhases} from '../../../src/actions/setup.ts';
-import {importText} from '../../../src/config/legacy/import-text.ts';
-import {reviewConfig} from '../../../src/config/load.ts';
-import {secretValues} from '../../../src/config/public-config.ts';
-import {planHash} from '../../../src/core/plan-hash.ts';
+import {planHash} from '../../../src/base/core/plan-hash.ts';
+import {importText} from '../../../src/engine/config/legacy/import-text.ts';
+import {reviewConfig} from '../../../src/engine/config/load.ts';
+import {secretValues} from '../../../src/engine/config/public-config.ts';
 import {bareSnapshot, planOf} from '../../actions/support/cluster.ts';
 import {oldSample} from './old-sample.ts';
 

@@ -1,9 +1,9 @@
 // A whole legacy file: the cluster that it describes, the decisions that it needs, and the lines that messages name.
 
 import {describe, expect, it} from 'vitest';
-import {expandNodes} from '../../../src/config/legacy/partition-nodes.ts';
-import {sshPasswordOf} from '../../../src/config/legacy/ssh-password.ts';
-import {reviewConfig} from '../../../src/config/load.ts';
+import {expandNodes} from '../../../src/engine/config/legacy/partition-nodes.ts';
+import {sshPasswordOf} from '../../../src/engine/config/legacy/ssh-password.ts';
+import {reviewConfig} from '../../../src/engine/config/load.ts';
 import {oldSample} from './old-sample.ts';
 
 function review(change: (text: string) => string = (text) => text, env: Record<string, string> = {}) {

@@ -1,9 +1,9 @@
 // The live state of a drill is derived from the events of its run.
 
 import {expect, it} from 'vitest';
-import type {DrillSpec} from '../../../src/core/drill/drill.ts';
-import {foldDrill, type LiveDrill, retainedTicks} from '../../../src/core/drill/live-drill.ts';
-import type {RunEvent} from '../../../src/core/run-event.ts';
+import type {DrillSpec} from '../../../src/base/core/drill/drill.ts';
+import {foldDrill, type LiveDrill, retainedTicks} from '../../../src/base/core/drill/live-drill.ts';
+import type {RunEvent} from '../../../src/base/core/run-event.ts';
 
 const spec = {drill: 'D04', target: 'server3', streams: []} as unknown;
 

@@ -1,11 +1,11 @@
 // The measurements of a drill: when a service counts as recovered, which writes are lost, and which gaps are noise.
 
 import {describe, expect, it} from 'vitest';
-import type {Attempt} from '../../../src/core/drill/attempt.ts';
-import {isStable, measureStream} from '../../../src/core/drill/measure.ts';
-import {buildTimeline} from '../../../src/core/drill/timeline.ts';
-import {findLostWrites} from '../../../src/core/drill/write-loss.ts';
-import {drawTimeline} from '../../../src/text/drills.ts';
+import type {Attempt} from '../../../src/base/core/drill/attempt.ts';
+import {isStable, measureStream} from '../../../src/base/core/drill/measure.ts';
+import {buildTimeline} from '../../../src/base/core/drill/timeline.ts';
+import {findLostWrites} from '../../../src/base/core/drill/write-loss.ts';
+import {drawTimeline} from '../../../src/base/text/drills.ts';
 
 type Piece = {readonly until: number; readonly result?: Attempt['result']; readonly why?: string};
 

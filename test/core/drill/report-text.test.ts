@@ -1,10 +1,10 @@
 // A drill's report shows the same measurements in English and Korean.
 
 import {describe, expect, it} from 'vitest';
-import type {DrillReport} from '../../../src/core/drill/report.ts';
-import {reportMarkdown} from '../../../src/text/drills.ts';
-import {t} from '../../../src/text/phrases.ts';
-import {recognized} from '../../../src/text/stored.ts';
+import type {DrillReport} from '../../../src/base/core/drill/report.ts';
+import {reportMarkdown} from '../../../src/base/text/drills.ts';
+import {t} from '../../../src/base/text/phrases.ts';
+import {recognized} from '../../../src/base/text/stored.ts';
 
 const moments = {injectAt: 5_000, restoreAt: 12_000, greenAt: 15_000, endAt: 20_000};
 const report: DrillReport = {

@@ -1,10 +1,10 @@
 // The findings that follow from a drill's measurements: missed predictions, missed targets and lost writes.
 
 import {describe, expect, it} from 'vitest';
-import type {Attempt} from '../../../src/core/drill/attempt.ts';
-import type {DrillSpec, StreamSpec} from '../../../src/core/drill/drill.ts';
-import {isDrillFailed, reportFindings, serviceReports} from '../../../src/core/drill/report.ts';
-import type {FinalReads} from '../../../src/core/drill/write-loss.ts';
+import type {Attempt} from '../../../src/base/core/drill/attempt.ts';
+import type {DrillSpec, StreamSpec} from '../../../src/base/core/drill/drill.ts';
+import {isDrillFailed, reportFindings, serviceReports} from '../../../src/base/core/drill/report.ts';
+import type {FinalReads} from '../../../src/base/core/drill/write-loss.ts';
 import {buildDrillSpec} from '../../state/builders/drill.ts';
 
 const moments = {injectAt: 10_000, restoreAt: 30_000, greenAt: 40_000, endAt: 45_000};

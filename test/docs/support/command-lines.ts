@@ -1,14 +1,14 @@
 // Extracts the hpcha-tui command lines from Markdown and checks them with the real parser, without running them.
 
 import type {Command} from 'commander';
-import {inputOf} from '../../../src/cli/action-commands.ts';
-import type {CliIo} from '../../../src/cli/io.ts';
-import {readOptions} from '../../../src/cli/options.ts';
-import {buildProgram} from '../../../src/cli/program.ts';
-import type {ActionForm} from '../../../src/core/action-form.ts';
-import {supervisorCommand} from '../../../src/core/slurm-lease.ts';
+import type {ActionForm} from '../../../src/base/core/action-form.ts';
+import {supervisorCommand} from '../../../src/base/core/slurm-lease.ts';
+import {forms} from '../../../src/base/text/action-forms.ts';
 import {parseLabArguments} from '../../../src/lab/arguments.ts';
-import {forms} from '../../../src/text/action-forms.ts';
+import {inputOf} from '../../../src/terminal/cli/action-commands.ts';
+import type {CliIo} from '../../../src/terminal/cli/io.ts';
+import {readOptions} from '../../../src/terminal/cli/options.ts';
+import {buildProgram} from '../../../src/terminal/cli/program.ts';
 import {codeBlocks, codeSpans} from './pages.ts';
 
 /** The program's name where a shell expects a command, followed by its arguments up to the next shell operator. */

@@ -1,8 +1,8 @@
 // Checks a YAML example of the manual with the real configuration loader.
 
 import {parse, stringify} from 'yaml';
-import {parseApp} from '../../../src/config/app-schema.ts';
-import {reviewConfig} from '../../../src/config/load.ts';
+import {parseApp} from '../../../src/engine/config/app-schema.ts';
+import {reviewConfig} from '../../../src/engine/config/load.ts';
 
 type Mapping = Readonly<Record<string, unknown>>;
 

@@ -1,12 +1,12 @@
 // Compares the agent's built-in commands with the real ones, on a deployed controller.
 
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
-import {loadConfig} from '../../../src/config/load.ts';
-import type {ClusterConfig} from '../../../src/config/schema.ts';
-import type {ReadCommand} from '../../../src/core/read-command.ts';
+import type {ReadCommand} from '../../../src/base/core/read-command.ts';
+import {loadConfig} from '../../../src/engine/config/load.ts';
+import type {ClusterConfig} from '../../../src/engine/config/schema.ts';
+import type {HostReader, ReadResult, Transport} from '../../../src/engine/transport/host.ts';
+import {openTransport} from '../../../src/engine/transport/open-transport.ts';
 import {allReadCommands} from '../../../src/probes/catalogue.ts';
-import type {HostReader, ReadResult, Transport} from '../../../src/transport/host.ts';
-import {openTransport} from '../../../src/transport/open-transport.ts';
 import {deployedLab} from '../support/deployed-lab.ts';
 
 const never = new AbortController().signal;

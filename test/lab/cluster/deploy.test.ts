@@ -5,7 +5,7 @@ import {homedir} from 'node:os';
 import {join} from 'node:path';
 import {beforeAll, describe, expect, it} from 'vitest';
 import {parse} from 'yaml';
-import {webServices} from '../../../src/core/web/services.ts';
+import {webServices} from '../../../src/base/core/web/services.ts';
 import {cli, deployedServices, startCli, statusOf} from '../support/cli.ts';
 import {type DeployedLab, deployedLab} from '../support/deployed-lab.ts';
 

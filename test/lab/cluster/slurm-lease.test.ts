@@ -1,7 +1,7 @@
 // The Slurm lease on real controllers: switchover, failover, fencing on the compute node, and a damaged state.
 
 import {afterAll, beforeAll, expect, it} from 'vitest';
-import {leasePaths} from '../../../src/core/slurm-lease.ts';
+import {leasePaths} from '../../../src/base/core/slurm-lease.ts';
 import type {Lab} from '../../../src/lab/handle.ts';
 import {acted} from '../support/acts.ts';
 import {statusOf, untilCalm} from '../support/cli.ts';

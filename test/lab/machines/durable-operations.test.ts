@@ -1,15 +1,15 @@
 // An operation that the Runner has finished survives a power failure that follows immediately.
 
 import {afterAll, beforeAll, expect, it} from 'vitest';
-import {loadConfig} from '../../../src/config/load.ts';
-import type {Operation} from '../../../src/core/operation.ts';
+import type {Operation} from '../../../src/base/core/operation.ts';
+import {loadConfig} from '../../../src/engine/config/load.ts';
+import type {ApplyContext} from '../../../src/engine/runner/operations/contract.ts';
+import {applyOperation, inspectOperation} from '../../../src/engine/runner/operations/registry.ts';
+import {openTransport} from '../../../src/engine/transport/open-transport.ts';
 import {bringUp} from '../../../src/lab/bring-up.ts';
 import {type Lab, openLab} from '../../../src/lab/handle.ts';
 import {labRoot} from '../../../src/lab/paths.ts';
 import {takeDown} from '../../../src/lab/take-down.ts';
-import type {ApplyContext} from '../../../src/runner/operations/contract.ts';
-import {applyOperation, inspectOperation} from '../../../src/runner/operations/registry.ts';
-import {openTransport} from '../../../src/transport/open-transport.ts';
 import {applyContext} from '../support/acts.ts';
 
 const name = 'labdurable';

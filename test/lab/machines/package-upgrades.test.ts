@@ -2,7 +2,7 @@
 
 import {afterAll, beforeAll, expect, it} from 'vitest';
 import {programText} from '../../../src/assets.ts';
-import {installScript} from '../../../src/runner/operations/install-script.ts';
+import {installScript} from '../../../src/engine/runner/operations/install-script.ts';
 import {type OwnLab, ownLab} from '../support/own-lab.ts';
 
 let site: OwnLab;

@@ -1,17 +1,17 @@
 // The Runner's cluster lock on real controllers, and commands that survive a network failure.
 
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
-import {loadConfig} from '../../../src/config/load.ts';
-import type {ClusterConfig} from '../../../src/config/schema.ts';
-import type {SecretValues} from '../../../src/core/secret.ts';
+import type {SecretValues} from '../../../src/base/core/secret.ts';
+import {loadConfig} from '../../../src/engine/config/load.ts';
+import type {ClusterConfig} from '../../../src/engine/config/schema.ts';
+import {acquireLock} from '../../../src/engine/runner/lock/cluster-lock.ts';
+import {lockHolders, readLocks} from '../../../src/engine/runner/lock/read-locks.ts';
+import {releaseOrphan} from '../../../src/engine/runner/lock/release-orphan.ts';
+import {runJob} from '../../../src/engine/runner/operations/transient-unit.ts';
+import {makePermit} from '../../../src/engine/runner/permit.ts';
+import type {Transport} from '../../../src/engine/transport/host.ts';
+import {openTransport} from '../../../src/engine/transport/open-transport.ts';
 import type {Lab} from '../../../src/lab/handle.ts';
-import {acquireLock} from '../../../src/runner/lock/cluster-lock.ts';
-import {lockHolders, readLocks} from '../../../src/runner/lock/read-locks.ts';
-import {releaseOrphan} from '../../../src/runner/lock/release-orphan.ts';
-import {runJob} from '../../../src/runner/operations/transient-unit.ts';
-import {makePermit} from '../../../src/runner/permit.ts';
-import type {Transport} from '../../../src/transport/host.ts';
-import {openTransport} from '../../../src/transport/open-transport.ts';
 import {applyContext} from '../support/acts.ts';
 import {bareMachines} from '../support/machines.ts';
 

@@ -1,7 +1,7 @@
 // Galera serves only members with a certificate from its CA, and state transfers work with TLS, also after a rotation.
 
 import {beforeAll, expect, it} from 'vitest';
-import {galeraTlsDirectory} from '../../../src/core/written-files.ts';
+import {galeraTlsDirectory} from '../../../src/base/core/written-files.ts';
 import {acted} from '../support/acts.ts';
 import {type DeployedLab, deployedLab} from '../support/deployed-lab.ts';
 

@@ -2,7 +2,7 @@
 
 import {expect, it, onTestFinished} from 'vitest';
 import {programText} from '../../../src/assets.ts';
-import {leasePaths} from '../../../src/core/slurm-lease.ts';
+import {leasePaths} from '../../../src/base/core/slurm-lease.ts';
 import {deployedLab} from '../support/deployed-lab.ts';
 import {slurmOn} from '../support/slurm-lease.ts';
 

@@ -1,8 +1,8 @@
 // An old etcd revokes a lease that is being renewed, after its leader's disk has stalled. A request does the same here.
 
 import {expect, it} from 'vitest';
-import {leasePaths, leasePorts} from '../../../src/core/slurm-lease.ts';
-import {holderKey} from '../../../src/supervisor/lease/records.ts';
+import {leasePaths, leasePorts} from '../../../src/base/core/slurm-lease.ts';
+import {holderKey} from '../../../src/controller/supervisor/lease/records.ts';
 import {deployedLab} from '../support/deployed-lab.ts';
 import {untilHolds} from '../support/drills.ts';
 import {slurmOn} from '../support/slurm-lease.ts';

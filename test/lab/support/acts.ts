@@ -1,18 +1,18 @@
 // Runs an action with its confirmation flags, and retries while it is refused only for a temporary reason.
 
 import {expect} from 'vitest';
-import {loadConfig} from '../../../src/config/load.ts';
-import type {ActionInput} from '../../../src/core/action-form.ts';
-import type {SecretValues} from '../../../src/core/secret.ts';
-import {probeAndPlan} from '../../../src/operate/plan-action.ts';
+import type {ActionInput} from '../../../src/base/core/action-form.ts';
+import type {SecretValues} from '../../../src/base/core/secret.ts';
+import {loadConfig} from '../../../src/engine/config/load.ts';
+import {probeAndPlan} from '../../../src/engine/operate/plan-action.ts';
+import {systemClock} from '../../../src/engine/runner/clock.ts';
+import {executePlan} from '../../../src/engine/runner/execute-plan.ts';
+import type {ApplyContext} from '../../../src/engine/runner/operations/contract.ts';
+import {makePermit} from '../../../src/engine/runner/permit.ts';
+import {stateDirectory} from '../../../src/engine/runner/record/run-directory.ts';
+import type {HostConnection} from '../../../src/engine/transport/host.ts';
+import {openTransport} from '../../../src/engine/transport/open-transport.ts';
 import {checks} from '../../../src/probes/checks.ts';
-import {systemClock} from '../../../src/runner/clock.ts';
-import {executePlan} from '../../../src/runner/execute-plan.ts';
-import type {ApplyContext} from '../../../src/runner/operations/contract.ts';
-import {makePermit} from '../../../src/runner/permit.ts';
-import {stateDirectory} from '../../../src/runner/record/run-directory.ts';
-import type {HostConnection} from '../../../src/transport/host.ts';
-import {openTransport} from '../../../src/transport/open-transport.ts';
 import {type CliResult, cli} from './cli.ts';
 import {untilHolds} from './drills.ts';
 

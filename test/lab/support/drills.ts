@@ -2,7 +2,7 @@
 
 import {readdirSync, readFileSync} from 'node:fs';
 import {join} from 'node:path';
-import {stateDirectory} from '../../../src/runner/record/run-directory.ts';
+import {stateDirectory} from '../../../src/engine/runner/record/run-directory.ts';
 
 /** The run ID and the process of the newest run of that action that this host started on that cluster. */
 export async function runnerPid(

@@ -2,7 +2,7 @@
 
 import type {Page} from 'playwright-core';
 import {expect} from 'vitest';
-import type {Language} from '../../../src/core/message.ts';
+import type {Language} from '../../../src/base/core/message.ts';
 
 const words = {
   en: {live: 'live', ok: 'ok', down: 'is down or isolated', resolved: 'ControllerLost: resolved'},

@@ -4,9 +4,9 @@ import {writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {execa} from 'execa';
 import {expect} from 'vitest';
-import {debianSources, hostMirrors} from '../../../src/bundle/apt-sources.ts';
-import {collectPackages} from '../../../src/bundle/collect.ts';
-import {debianArch, packageGroups} from '../../../src/core/distribution.ts';
+import {debianArch, packageGroups} from '../../../src/base/core/distribution.ts';
+import {debianSources, hostMirrors} from '../../../src/engine/bundle/apt-sources.ts';
+import {collectPackages} from '../../../src/engine/bundle/collect.ts';
 import type {OwnLab} from './own-lab.ts';
 
 export const hosts = ['server1', 'server2', 'server3', 'node001'];

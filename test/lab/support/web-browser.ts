@@ -12,7 +12,7 @@ import {
   openBrowser,
   openPage,
   type Reads,
-} from '../../web-ui/browser/open-browser.ts';
+} from '../../browser/chromium/open-browser.ts';
 
 export type SiteBrowser = {
   /** `https://` and the VIP. */

@@ -1,7 +1,7 @@
 // Measures the downtime of each service when the controller with all active roles loses power (drill D14).
 
 import {afterAll, beforeAll, expect, it} from 'vitest';
-import {type DrillReport, worstRto} from '../../../src/core/drill/report.ts';
+import {type DrillReport, worstRto} from '../../../src/base/core/drill/report.ts';
 import {drillsOn} from '../../long/support/drill-runs.ts';
 import {gatherActiveRoles} from '../support/active-roles.ts';
 import {type DeployedLab, deployedLab} from '../support/deployed-lab.ts';

@@ -1,6 +1,6 @@
 // Runs drills through the command line, and waits for the cluster between them.
 
-import type {DrillReport} from '../../../src/core/drill/report.ts';
+import type {DrillReport} from '../../../src/base/core/drill/report.ts';
 import {cli, statusOf} from '../../lab/support/cli.ts';
 import {untilHolds} from '../../lab/support/drills.ts';
 

@@ -2,7 +2,7 @@
 
 import type {Page} from 'playwright-core';
 import {expect} from 'vitest';
-import {attackPortal, attackSession, navigateFrom, type Victim} from '../../web-ui/browser/hostile-page.ts';
+import {attackPortal, attackSession, navigateFrom, type Victim} from '../../browser/chromium/hostile-page.ts';
 
 const baseOf = (page: Page): string => /^.*?\/app\/\w+\//.exec(page.url())?.[0] ?? '';
 

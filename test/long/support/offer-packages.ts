@@ -3,7 +3,7 @@
 import {join} from 'node:path';
 import {execa} from 'execa';
 import {runOnHost} from '../../../scripts/run-on-host.ts';
-import {hostMirrors} from '../../../src/bundle/apt-sources.ts';
+import {hostMirrors} from '../../../src/engine/bundle/apt-sources.ts';
 import {downloadPackages} from '../../../src/lab/download.ts';
 import {type Lab, sshArgv} from '../../../src/lab/handle.ts';
 

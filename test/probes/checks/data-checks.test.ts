@@ -1,10 +1,10 @@
 // The host, Gluster and Galera checks: when they hold, and that a failed command proves nothing.
 
 import {describe, expect, it} from 'vitest';
-import type {Check, CheckResult} from '../../../src/core/check.ts';
-import {HpchaError} from '../../../src/core/error.ts';
+import type {Check, CheckResult} from '../../../src/base/core/check.ts';
+import {HpchaError} from '../../../src/base/core/error.ts';
+import type {CheckContext, HostInspector, SqlRow} from '../../../src/engine/transport/host.ts';
 import {checks} from '../../../src/probes/checks.ts';
-import type {CheckContext, HostInspector, SqlRow} from '../../../src/transport/host.ts';
 
 type Said = {readonly exitCode?: number; readonly stdout?: string; readonly stderr?: string};
 

@@ -1,9 +1,9 @@
 // The checks of the site through nginx: which responses count, and that no response proves nothing.
 
 import {describe, expect, it} from 'vitest';
-import type {Check} from '../../../src/core/check.ts';
+import type {Check} from '../../../src/base/core/check.ts';
+import type {CheckContext, HostInspector} from '../../../src/engine/transport/host.ts';
 import {checks} from '../../../src/probes/checks.ts';
-import type {CheckContext, HostInspector} from '../../../src/transport/host.ts';
 
 const services = ['auth:/api/auth', 'dashboard:'];
 const urls = ['https://10.0.0.100/api/auth/healthz', 'https://10.0.0.100/healthz'] as const;

@@ -1,9 +1,10 @@
 // Collecting readings: probes run concurrently, each with its own timeout, and no response means `lost`.
 
 import {describe, expect, it} from 'vitest';
-import {HpchaError} from '../../../src/core/error.ts';
-import type {ReadCommand} from '../../../src/core/read-command.ts';
-import {collect} from '../../../src/monitor/collect.ts';
+import {HpchaError} from '../../../src/base/core/error.ts';
+import type {ReadCommand} from '../../../src/base/core/read-command.ts';
+import {collect} from '../../../src/engine/monitor/collect.ts';
+import type {HostConnection, HostReader, Output, ReadResult, Transport} from '../../../src/engine/transport/host.ts';
 import {glusterCommands} from '../../../src/probes/glusterfs/commands.ts';
 import {hostCommands} from '../../../src/probes/host/commands.ts';
 import {
@@ -13,7 +14,6 @@ import {
 } from '../../../src/probes/mariadb/commands.ts';
 import {surveyCommands} from '../../../src/probes/survey/commands.ts';
 import {siteFilesCommand} from '../../../src/probes/survey/read-site.ts';
-import type {HostConnection, HostReader, Output, ReadResult, Transport} from '../../../src/transport/host.ts';
 import {configOf} from '../support/readings.ts';
 
 const config = configOf();

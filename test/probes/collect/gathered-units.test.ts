@@ -1,11 +1,11 @@
 // Concurrent unit queries become one systemctl command, and each caller gets its own units.
 
 import {describe, expect, it} from 'vitest';
-import type {ReadCommand} from '../../../src/core/read-command.ts';
+import type {ReadCommand} from '../../../src/base/core/read-command.ts';
+import type {HostReader} from '../../../src/engine/transport/host.ts';
 import {defineCommand} from '../../../src/probes/read-kit.ts';
 import {gatherUnits} from '../../../src/probes/unit-batching.ts';
 import {parseUnitShow, unitShowCommand} from '../../../src/probes/units.ts';
-import type {HostReader} from '../../../src/transport/host.ts';
 
 const one = unitShowCommand('one', ['a.service', 'b.service']);
 const two = unitShowCommand('two', ['b.service', 'c.service']);

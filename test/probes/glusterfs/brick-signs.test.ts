@@ -1,8 +1,8 @@
 // Heal counts are inferred from the bricks only if nothing contradicts them.
 
 import {describe, expect, it} from 'vitest';
-import type {GlusterFacts, GlusterVolumeFacts} from '../../../src/core/facts/gluster.ts';
-import type {Reading} from '../../../src/core/reading.ts';
+import type {GlusterFacts, GlusterVolumeFacts} from '../../../src/base/core/facts/gluster.ts';
+import type {Reading} from '../../../src/base/core/reading.ts';
 import {inferHealCounts} from '../../../src/probes/glusterfs/infer-heal-counts.ts';
 import type {VolumeInfo} from '../../../src/probes/glusterfs/parse.ts';
 import {brickIndex, brickLinks} from '../../../src/probes/glusterfs/parse-local.ts';

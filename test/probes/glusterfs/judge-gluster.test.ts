@@ -1,8 +1,8 @@
 // The GlusterFS judge. It uses every controller's view, and never reads `-` as 0.
 
 import {describe, expect, it} from 'vitest';
-import type {Snapshot} from '../../../src/core/snapshot.ts';
-import {judge} from '../../../src/monitor/judge.ts';
+import type {Snapshot} from '../../../src/base/core/snapshot.ts';
+import {judge} from '../../../src/engine/monitor/judge.ts';
 import {
   brick,
   codesOf,

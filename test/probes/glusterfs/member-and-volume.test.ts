@@ -1,10 +1,10 @@
 // Faults of one controller's part of GlusterFS, and of the volume as a whole (L06, L15, L17).
 
 import {describe, expect, it} from 'vitest';
-import type {ClusterConfig} from '../../../src/config/schema.ts';
-import type {GlusterFacts} from '../../../src/core/facts/gluster.ts';
-import type {Snapshot} from '../../../src/core/snapshot.ts';
-import {judge} from '../../../src/monitor/judge.ts';
+import type {GlusterFacts} from '../../../src/base/core/facts/gluster.ts';
+import type {Snapshot} from '../../../src/base/core/snapshot.ts';
+import type {ClusterConfig} from '../../../src/engine/config/schema.ts';
+import {judge} from '../../../src/engine/monitor/judge.ts';
 import {notDeployed} from '../../actions/support/cluster.ts';
 import {brick, codesOf, configOf, gluster, healthy, seen, volume, withHost, withVolume} from '../support/readings.ts';
 

@@ -2,8 +2,8 @@
 
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import type {GlusterRepairFacts} from '../../../src/core/facts/gluster.ts';
-import {judge} from '../../../src/monitor/judge.ts';
+import type {GlusterRepairFacts} from '../../../src/base/core/facts/gluster.ts';
+import {judge} from '../../../src/engine/monitor/judge.ts';
 import {parseRepairReport, repairReportFile} from '../../../src/probes/glusterfs/repair-report.ts';
 import {configOf, gluster, healthy, seen, withHost} from '../support/readings.ts';
 

@@ -2,7 +2,7 @@
 
 import {readFileSync} from 'node:fs';
 import {afterEach, beforeEach, expect, it, vi} from 'vitest';
-import {readTwice} from '../../../src/monitor/read-twice.ts';
+import {readTwice} from '../../../src/engine/monitor/read-twice.ts';
 import {pause} from '../../../src/probes/pause.ts';
 import {labConfig} from '../../support/lab-config.ts';
 import {replay} from '../../support/transcript.ts';

@@ -2,9 +2,9 @@
 
 import {readFileSync} from 'node:fs';
 import {describe, expect, it} from 'vitest';
-import type {HostFacts} from '../../../src/core/facts/host.ts';
-import {collect} from '../../../src/monitor/collect.ts';
-import {judge} from '../../../src/monitor/judge.ts';
+import type {HostFacts} from '../../../src/base/core/facts/host.ts';
+import {collect} from '../../../src/engine/monitor/collect.ts';
+import {judge} from '../../../src/engine/monitor/judge.ts';
 import {backupFindings} from '../../../src/probes/host/judge-backups.ts';
 import {parseMarkerFiles} from '../../../src/probes/host/parse.ts';
 import {type HostTranscript, replay, type Transcript} from '../../support/transcript.ts';

@@ -1,7 +1,7 @@
 // Judges the pings between the controllers, and the additional VIPs.
 
 import {expect, it} from 'vitest';
-import {judge} from '../../../src/monitor/judge.ts';
+import {judge} from '../../../src/engine/monitor/judge.ts';
 import {owner, vrrp} from '../../actions/support/healthy.ts';
 import {withThreeNetworks} from '../../actions/support/networks.ts';
 import {codesOf, healthy, hostFacts, seen, withHost} from '../support/readings.ts';

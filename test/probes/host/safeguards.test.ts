@@ -1,8 +1,8 @@
 // The warnings about a missing backup of the home directories and a missing alert channel.
 
 import {expect, it} from 'vitest';
-import {backedUpMounts} from '../../../src/config/storage.ts';
-import {judge} from '../../../src/monitor/judge.ts';
+import {backedUpMounts} from '../../../src/engine/config/storage.ts';
+import {judge} from '../../../src/engine/monitor/judge.ts';
 import {configOf} from '../../actions/support/cluster.ts';
 import {recordedCluster} from '../../support/recorded-cluster.ts';
 

@@ -1,7 +1,7 @@
 // Reads and judges the site's file systems.
 
 import {expect, it} from 'vitest';
-import {judge} from '../../../src/monitor/judge.ts';
+import {judge} from '../../../src/engine/monitor/judge.ts';
 import {withMountTable} from '../../../src/probes/host/read-site-mounts.ts';
 import {codesOf, configOf, healthy, hostFacts, seen, withHost} from '../support/readings.ts';
 

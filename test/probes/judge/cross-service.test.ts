@@ -1,11 +1,11 @@
 // Findings across services: a controller that rejects the login, and a VIP on a controller whose services are down.
 
 import {describe, expect, it} from 'vitest';
-import type {ErrorCode} from '../../../src/core/error.ts';
-import type {KeepalivedFacts} from '../../../src/core/facts/keepalived.ts';
-import type {WebFacts, WebServiceFacts} from '../../../src/core/facts/web.ts';
-import type {HostName} from '../../../src/core/service.ts';
-import type {Snapshot} from '../../../src/core/snapshot.ts';
+import type {ErrorCode} from '../../../src/base/core/error.ts';
+import type {KeepalivedFacts} from '../../../src/base/core/facts/keepalived.ts';
+import type {WebFacts, WebServiceFacts} from '../../../src/base/core/facts/web.ts';
+import type {HostName} from '../../../src/base/core/service.ts';
+import type {Snapshot} from '../../../src/base/core/snapshot.ts';
 import {members, verdict} from '../support/galera-members.ts';
 import {
   at,

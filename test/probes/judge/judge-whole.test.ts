@@ -1,11 +1,11 @@
 // The overall verdict: unread is never ok, unreachable is not down, and the tolerance is never overstated.
 
 import {describe, expect, it} from 'vitest';
-import {presenceFromPeers} from '../../../src/cluster/presence.ts';
-import {type Reading, withLastGoodValue} from '../../../src/core/reading.ts';
-import type {Snapshot} from '../../../src/core/snapshot.ts';
-import {emptySnapshot} from '../../../src/core/snapshot.ts';
-import {judge} from '../../../src/monitor/judge.ts';
+import {type Reading, withLastGoodValue} from '../../../src/base/core/reading.ts';
+import type {Snapshot} from '../../../src/base/core/snapshot.ts';
+import {emptySnapshot} from '../../../src/base/core/snapshot.ts';
+import {presenceFromPeers} from '../../../src/engine/cluster/presence.ts';
+import {judge} from '../../../src/engine/monitor/judge.ts';
 import {
   at,
   configOf,

@@ -1,7 +1,7 @@
 // For a controller in maintenance, the remedy is to finish the maintenance, not to start what was stopped on purpose.
 
 import {expect, it} from 'vitest';
-import {judge} from '../../../src/monitor/judge.ts';
+import {judge} from '../../../src/engine/monitor/judge.ts';
 import {configOf, running, seen, unit, withReadings} from '../../actions/support/cluster.ts';
 import {healthy, vrrp} from '../../actions/support/healthy.ts';
 

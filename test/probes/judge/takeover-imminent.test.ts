@@ -1,11 +1,11 @@
 // X5: the active slurmctld cannot write its state, so a standby is about to take over.
 
 import {describe, expect, it} from 'vitest';
-import type {GlusterFacts} from '../../../src/core/facts/gluster.ts';
-import type {SlurmFacts} from '../../../src/core/facts/slurm.ts';
-import type {Reading} from '../../../src/core/reading.ts';
-import type {Snapshot} from '../../../src/core/snapshot.ts';
-import {judge} from '../../../src/monitor/judge.ts';
+import type {GlusterFacts} from '../../../src/base/core/facts/gluster.ts';
+import type {SlurmFacts} from '../../../src/base/core/facts/slurm.ts';
+import type {Reading} from '../../../src/base/core/reading.ts';
+import type {Snapshot} from '../../../src/base/core/snapshot.ts';
+import {judge} from '../../../src/engine/monitor/judge.ts';
 import {
   brick,
   codesOf,

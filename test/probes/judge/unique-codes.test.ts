@@ -4,7 +4,7 @@ import {readdirSync} from 'node:fs';
 import {expect, it} from 'vitest';
 
 it('every code belongs to one message file', async () => {
-  const folder = new URL('../../../src/text/findings/', import.meta.url);
+  const folder = new URL('../../../src/base/text/findings/', import.meta.url);
   const owners = new Map<string, string[]>();
   for (const name of readdirSync(folder).filter((each) => each.endsWith('.ts'))) {
     const module: Record<string, Record<string, unknown>> = await import(new URL(name, folder).href);

@@ -1,7 +1,7 @@
 // The judges' labels and summary lines exist in both languages with the same placeholders.
 
 import {describe, expect, it} from 'vitest';
-import {joined, verbatim, word, wordTexts} from '../../../src/text/cells.ts';
+import {joined, verbatim, word, wordTexts} from '../../../src/base/text/cells.ts';
 import {heard} from '../support/recorded-look.ts';
 
 const holes = (text: string): readonly string[] =>

@@ -1,8 +1,8 @@
 // The findings for each state that keepalived reports on one controller.
 
 import {describe, expect, it} from 'vitest';
-import type {KeepalivedFacts} from '../../../src/core/facts/keepalived.ts';
-import type {Snapshot} from '../../../src/core/snapshot.ts';
+import type {KeepalivedFacts} from '../../../src/base/core/facts/keepalived.ts';
+import type {Snapshot} from '../../../src/base/core/snapshot.ts';
 import {judgeKeepalived} from '../../../src/probes/keepalived/judge.ts';
 import {saidBy, snapshotOf, transcriptOf} from '../../support/judged-scene.ts';
 import {labConfig} from '../../support/lab-config.ts';

@@ -1,8 +1,8 @@
 // The VIP verdicts for scenes recorded on real controllers.
 
 import {describe, expect, it} from 'vitest';
-import type {KeepalivedFacts} from '../../../src/core/facts/keepalived.ts';
-import type {Snapshot} from '../../../src/core/snapshot.ts';
+import type {KeepalivedFacts} from '../../../src/base/core/facts/keepalived.ts';
+import type {Snapshot} from '../../../src/base/core/snapshot.ts';
 import {judgeKeepalived} from '../../../src/probes/keepalived/judge.ts';
 import {type Said, saidBy, sceneOf, snapshotOf, transcriptOf} from '../../support/judged-scene.ts';
 import {labConfig} from '../../support/lab-config.ts';

@@ -1,7 +1,7 @@
 // Parsing keepalived.conf files of other authors, their findings (L07–L09), and that no password is read.
 
 import {describe, expect, it} from 'vitest';
-import type {VipHost, VipView} from '../../../src/cluster/keepalived.ts';
+import type {VipHost, VipView} from '../../../src/engine/cluster/keepalived.ts';
 import {keepalivedConfCommand, keepalivedSetupCommand} from '../../../src/probes/keepalived/commands.ts';
 import {keepalivedConfPath, keepalivedInclude, parseSetup} from '../../../src/probes/keepalived/conf.ts';
 import {judgeSetup} from '../../../src/probes/keepalived/judge-setup.ts';

@@ -1,7 +1,7 @@
 // Which controller the header shows as the VIP holder during a failover.
 
 import {describe, expect, it} from 'vitest';
-import {vipOwners} from '../../../src/cluster/keepalived.ts';
+import {vipOwners} from '../../../src/engine/cluster/keepalived.ts';
 import {snapshotOf, transcriptOf} from '../../support/judged-scene.ts';
 import {labConfig} from '../../support/lab-config.ts';
 

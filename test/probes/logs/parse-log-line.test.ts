@@ -1,8 +1,8 @@
 // Lines of journalctl -o json, as controllers wrote them.
 
 import {describe, expect, it} from 'vitest';
-import {createDuplicateFilter} from '../../../src/cli/follow-logs.ts';
 import {maxLogTextLength, parseLogLine} from '../../../src/probes/parse-log-line.ts';
+import {createDuplicateFilter} from '../../../src/terminal/cli/follow-logs.ts';
 
 const told = (more: Readonly<Record<string, unknown>>): string =>
   JSON.stringify({__REALTIME_TIMESTAMP: '1795425421320847', __CURSOR: 's=39;i=409', PRIORITY: '6', ...more});

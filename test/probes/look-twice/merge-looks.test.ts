@@ -1,10 +1,10 @@
 // The second, quick collection adds its readings, and removes none that it had no time for.
 
 import {describe, expect, it} from 'vitest';
-import type {ReachFacts} from '../../../src/core/facts/host.ts';
-import type {Reading} from '../../../src/core/reading.ts';
-import {emptySnapshot} from '../../../src/core/snapshot.ts';
-import {mergeReadings} from '../../../src/monitor/merge-readings.ts';
+import type {ReachFacts} from '../../../src/base/core/facts/host.ts';
+import type {Reading} from '../../../src/base/core/reading.ts';
+import {emptySnapshot} from '../../../src/base/core/snapshot.ts';
+import {mergeReadings} from '../../../src/engine/monitor/merge-readings.ts';
 import {at, configOf, galera, galeraStatus, healthy, lost, seen, withHost} from '../support/readings.ts';
 
 const config = configOf();

@@ -1,8 +1,8 @@
 // The Galera judge. A wrong "ok" or a wrong "all down" can cost data.
 
 import {describe, expect, it} from 'vitest';
-import type {Snapshot} from '../../../src/core/snapshot.ts';
-import {judge} from '../../../src/monitor/judge.ts';
+import type {Snapshot} from '../../../src/base/core/snapshot.ts';
+import {judge} from '../../../src/engine/monitor/judge.ts';
 import {
   addressesOf,
   at,

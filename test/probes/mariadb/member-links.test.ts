@@ -1,7 +1,7 @@
 // Delayed and lagging members: info in one sample, a warning in two, and critical if it lasts.
 
 import {describe, expect, it} from 'vitest';
-import type {Snapshot} from '../../../src/core/snapshot.ts';
+import type {Snapshot} from '../../../src/base/core/snapshot.ts';
 import {members, verdict} from '../support/galera-members.ts';
 import {uuidA, uuidB} from '../support/readings.ts';
 

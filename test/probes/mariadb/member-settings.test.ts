@@ -1,7 +1,7 @@
 // Galera settings that make a failure worse, or that stop the service on their own.
 
 import {describe, expect, it} from 'vitest';
-import {judge} from '../../../src/monitor/judge.ts';
+import {judge} from '../../../src/engine/monitor/judge.ts';
 import {members, verdict} from '../support/galera-members.ts';
 import {codesOf, configOf, healthy} from '../support/readings.ts';
 

@@ -1,8 +1,8 @@
 // grastate.dat, option files and the data directory as they are met in the field.
 
 import {describe, expect, it} from 'vitest';
-import {providerOption} from '../../../src/cluster/galera-options.ts';
-import {addressMembers} from '../../../src/cluster/mariadb.ts';
+import {providerOption} from '../../../src/engine/cluster/galera-options.ts';
+import {addressMembers} from '../../../src/engine/cluster/mariadb.ts';
 import {parseGaleraConfig} from '../../../src/probes/mariadb/conf.ts';
 import {parseDatadir, parseGrastate, savedViewState} from '../../../src/probes/mariadb/parse-datadir.ts';
 import {uuidA} from '../support/readings.ts';

@@ -2,9 +2,9 @@
 
 import {describe, expect, it} from 'vitest';
 import {decideGalera} from '../../../src/actions/mariadb/deploy-decide.ts';
-import type {GaleraFacts} from '../../../src/core/facts/galera.ts';
-import {judge} from '../../../src/monitor/judge.ts';
-import {findingText} from '../../../src/text/findings.ts';
+import type {GaleraFacts} from '../../../src/base/core/facts/galera.ts';
+import {findingText} from '../../../src/base/text/findings.ts';
+import {judge} from '../../../src/engine/monitor/judge.ts';
 import {configOf, galera, healthy, seen, uuidA, uuidB, withHost} from '../support/readings.ts';
 
 const config = configOf();

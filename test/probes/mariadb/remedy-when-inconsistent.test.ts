@@ -1,8 +1,8 @@
 // A node that was voted out gets a remedy only if no data can be lost by it.
 
 import {describe, expect, it} from 'vitest';
-import type {Snapshot} from '../../../src/core/snapshot.ts';
-import {findingText} from '../../../src/text/findings.ts';
+import type {Snapshot} from '../../../src/base/core/snapshot.ts';
+import {findingText} from '../../../src/base/text/findings.ts';
 import {all, config, verdict} from '../support/galera-members.ts';
 import {galera, galeraStatus, healthy, nonPrimary, seen, uuidB, withHost} from '../support/readings.ts';
 

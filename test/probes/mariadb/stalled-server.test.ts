@@ -1,9 +1,9 @@
 // A server that applies no changes blocks all writes. It gets a remedy only if killing it loses nothing.
 
 import {describe, expect, it} from 'vitest';
-import {decideAutomatically} from '../../../src/cluster/galera-bootstrap/automatic.ts';
-import {bootstrapCase} from '../../../src/cluster/galera-bootstrap/bootstrap-case.ts';
-import {decideBootstrap} from '../../../src/cluster/galera-bootstrap/decide.ts';
+import {decideAutomatically} from '../../../src/engine/cluster/galera-bootstrap/automatic.ts';
+import {bootstrapCase} from '../../../src/engine/cluster/galera-bootstrap/bootstrap-case.ts';
+import {decideBootstrap} from '../../../src/engine/cluster/galera-bootstrap/decide.ts';
 import {judgeGalera} from '../../../src/probes/mariadb/judge.ts';
 import {all, config} from '../support/galera-members.ts';
 import {galera, galeraStatus, healthy, seen, withHost} from '../support/readings.ts';

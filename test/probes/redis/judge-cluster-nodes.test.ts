@@ -1,8 +1,8 @@
 // The findings for slots and nodes of a Redis Cluster that have failed, are suspected or are stale (L10).
 
 import {describe, expect, it} from 'vitest';
-import type {RedisClusterNodeFacts} from '../../../src/core/facts/redis.ts';
-import type {Snapshot} from '../../../src/core/snapshot.ts';
+import type {RedisClusterNodeFacts} from '../../../src/base/core/facts/redis.ts';
+import type {Snapshot} from '../../../src/base/core/snapshot.ts';
 import {cluster, found, hosts, judgeClustered, withCluster} from '../support/redis-scenes.ts';
 
 type Edit = (node: RedisClusterNodeFacts) => readonly RedisClusterNodeFacts[];

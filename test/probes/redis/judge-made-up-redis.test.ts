@@ -1,9 +1,9 @@
 // Scenes that cannot be recorded on demand, made by changing one host's output in a recorded scene.
 
 import {describe, expect, it} from 'vitest';
-import type {RedisFacts} from '../../../src/core/facts/redis.ts';
-import type {Reading} from '../../../src/core/reading.ts';
-import type {Snapshot} from '../../../src/core/snapshot.ts';
+import type {RedisFacts} from '../../../src/base/core/facts/redis.ts';
+import type {Reading} from '../../../src/base/core/reading.ts';
+import type {Snapshot} from '../../../src/base/core/snapshot.ts';
 import {judgeRedis} from '../../../src/probes/redis/judge.ts';
 import {type Said, saidBy, snapshotOf, transcriptOf} from '../../support/judged-scene.ts';
 import {labConfig} from '../../support/lab-config.ts';

@@ -1,7 +1,7 @@
 // The findings for stopped or unreliable sentinels, and for the master that they suspect.
 
 import {describe, expect, it} from 'vitest';
-import type {Snapshot} from '../../../src/core/snapshot.ts';
+import type {Snapshot} from '../../../src/base/core/snapshot.ts';
 import {unit} from '../support/readings.ts';
 import {
   found,

@@ -1,8 +1,8 @@
 // The findings when the active slurmctld, or the state that a standby would take over, is unknown (L06, L18).
 
 import {describe, expect, it} from 'vitest';
-import type {SlurmClusterFacts, SlurmFacts} from '../../../src/core/facts/slurm.ts';
-import type {Snapshot} from '../../../src/core/snapshot.ts';
+import type {SlurmClusterFacts, SlurmFacts} from '../../../src/base/core/facts/slurm.ts';
+import type {Snapshot} from '../../../src/base/core/snapshot.ts';
 import type {ServiceJudgement} from '../../../src/probes/judge-types.ts';
 import {judgeSlurm} from '../../../src/probes/slurm/judge.ts';
 import {parseNodes} from '../../../src/probes/slurm/parse-cluster.ts';

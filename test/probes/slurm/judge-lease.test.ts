@@ -2,10 +2,10 @@
 
 import fc from 'fast-check';
 import {expect, test} from 'vitest';
-import {HpchaError} from '../../../src/core/error.ts';
+import {HpchaError} from '../../../src/base/core/error.ts';
+import {findingText} from '../../../src/base/text/findings.ts';
 import {judgeSlurm} from '../../../src/probes/slurm/judge.ts';
 import {parseLeaseStatus} from '../../../src/probes/slurm/read-lease.ts';
-import {findingText} from '../../../src/text/findings.ts';
 import {lost, unit, withReadings} from '../../actions/support/cluster.ts';
 import {config} from '../../actions/support/healthy.ts';
 import {leased, lostJobs} from '../../support/slurm-lease.ts';

@@ -1,10 +1,10 @@
 // The Slurm verdicts for scenes recorded on real controllers.
 
 import {describe, expect, it} from 'vitest';
-import type {SlurmClusterFacts, SlurmFacts} from '../../../src/core/facts/slurm.ts';
-import type {Snapshot} from '../../../src/core/snapshot.ts';
+import type {SlurmClusterFacts, SlurmFacts} from '../../../src/base/core/facts/slurm.ts';
+import type {Snapshot} from '../../../src/base/core/snapshot.ts';
+import {findingText} from '../../../src/base/text/findings.ts';
 import {judgeSlurm} from '../../../src/probes/slurm/judge.ts';
-import {findingText} from '../../../src/text/findings.ts';
 import {type Said, saidBy, sceneOf, snapshotOf, transcriptOf} from '../../support/judged-scene.ts';
 import {labConfig} from '../../support/lab-config.ts';
 

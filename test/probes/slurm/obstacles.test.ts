@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {healthReasonPrefix} from '../../../src/core/node-health.ts';
+import {healthReasonPrefix} from '../../../src/base/core/node-health.ts';
 import {judgeNodes} from '../../../src/probes/slurm/judge-nodes.ts';
 import {judgeObstacles} from '../../../src/probes/slurm/judge-obstacles.ts';
 import {parseNodes} from '../../../src/probes/slurm/parse-cluster.ts';

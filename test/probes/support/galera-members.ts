@@ -1,10 +1,10 @@
 // Test support for the Galera judges: three servers of one cluster that can be changed individually.
 
-import type {ClusterConfig} from '../../../src/config/schema.ts';
-import type {GaleraFacts} from '../../../src/core/facts/galera.ts';
-import type {HostName} from '../../../src/core/service.ts';
-import type {Snapshot} from '../../../src/core/snapshot.ts';
-import {judge} from '../../../src/monitor/judge.ts';
+import type {GaleraFacts} from '../../../src/base/core/facts/galera.ts';
+import type {HostName} from '../../../src/base/core/service.ts';
+import type {Snapshot} from '../../../src/base/core/snapshot.ts';
+import type {ClusterConfig} from '../../../src/engine/config/schema.ts';
+import {judge} from '../../../src/engine/monitor/judge.ts';
 import {at, codesOf, configOf, galera, galeraStatus, healthy, seen, withHost} from './readings.ts';
 
 export const config = configOf();

@@ -1,16 +1,16 @@
 // Test support for the judges: readings of a healthy cluster, and ways to break them individually.
 
 import {expect} from 'vitest';
-import type {ClusterConfig} from '../../../src/config/schema.ts';
-import type {GaleraFacts} from '../../../src/core/facts/galera.ts';
-import type {GlusterFacts, GlusterVolumeFacts} from '../../../src/core/facts/gluster.ts';
-import type {HostFacts, UnitFacts} from '../../../src/core/facts/host.ts';
-import {languages} from '../../../src/core/message.ts';
-import type {Reading} from '../../../src/core/reading.ts';
-import type {HostName} from '../../../src/core/service.ts';
-import {emptySnapshot, type Snapshot} from '../../../src/core/snapshot.ts';
-import type {Judgement} from '../../../src/core/verdict.ts';
-import {findingText} from '../../../src/text/findings.ts';
+import type {GaleraFacts} from '../../../src/base/core/facts/galera.ts';
+import type {GlusterFacts, GlusterVolumeFacts} from '../../../src/base/core/facts/gluster.ts';
+import type {HostFacts, UnitFacts} from '../../../src/base/core/facts/host.ts';
+import {languages} from '../../../src/base/core/message.ts';
+import type {Reading} from '../../../src/base/core/reading.ts';
+import type {HostName} from '../../../src/base/core/service.ts';
+import {emptySnapshot, type Snapshot} from '../../../src/base/core/snapshot.ts';
+import type {Judgement} from '../../../src/base/core/verdict.ts';
+import {findingText} from '../../../src/base/text/findings.ts';
+import type {ClusterConfig} from '../../../src/engine/config/schema.ts';
 import {configOf} from '../../actions/support/cluster.ts';
 
 export {configOf};

@@ -1,11 +1,11 @@
 // Recorded scenes of a real cluster, read by the real probes and judged as a whole.
 
 import {readFileSync} from 'node:fs';
-import type {ClusterConfig} from '../../../src/config/schema.ts';
-import type {Snapshot} from '../../../src/core/snapshot.ts';
-import type {Judgement} from '../../../src/core/verdict.ts';
-import {collect} from '../../../src/monitor/collect.ts';
-import {judge} from '../../../src/monitor/judge.ts';
+import type {Snapshot} from '../../../src/base/core/snapshot.ts';
+import type {Judgement} from '../../../src/base/core/verdict.ts';
+import type {ClusterConfig} from '../../../src/engine/config/schema.ts';
+import {collect} from '../../../src/engine/monitor/collect.ts';
+import {judge} from '../../../src/engine/monitor/judge.ts';
 import {replay, type Transcript} from '../../support/transcript.ts';
 import {codesOf, configOf} from './readings.ts';
 

@@ -5,9 +5,9 @@ import type {
   RedisFacts,
   RedisInstanceFacts,
   SentinelFacts,
-} from '../../../src/core/facts/redis.ts';
-import type {Finding} from '../../../src/core/finding.ts';
-import type {Snapshot} from '../../../src/core/snapshot.ts';
+} from '../../../src/base/core/facts/redis.ts';
+import type {Finding} from '../../../src/base/core/finding.ts';
+import type {Snapshot} from '../../../src/base/core/snapshot.ts';
 import type {ServiceJudgement} from '../../../src/probes/judge-types.ts';
 import {judgeRedis} from '../../../src/probes/redis/judge.ts';
 import {snapshotOf, transcriptOf} from '../../support/judged-scene.ts';

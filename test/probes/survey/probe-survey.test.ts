@@ -3,9 +3,9 @@
 import {spawnSync} from 'node:child_process';
 import {hostname} from 'node:os';
 import {expect, it} from 'vitest';
-import type {ReadCommand} from '../../../src/core/read-command.ts';
+import type {ReadCommand} from '../../../src/base/core/read-command.ts';
+import type {HostReader, Output} from '../../../src/engine/transport/host.ts';
 import {surveyProbe} from '../../../src/probes/survey/read.ts';
-import type {HostReader, Output} from '../../../src/transport/host.ts';
 import {configOf} from '../../actions/support/cluster.ts';
 
 const bare: Readonly<Record<string, string>> = {

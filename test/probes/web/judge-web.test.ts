@@ -1,10 +1,10 @@
 // The web judge: expiring certificates are reported in time, and a fault on one controller is not an outage.
 
 import {describe, expect, test} from 'vitest';
-import type {KeepalivedFacts} from '../../../src/core/facts/keepalived.ts';
-import type {WebFacts, WebServiceFacts} from '../../../src/core/facts/web.ts';
-import type {Reading} from '../../../src/core/reading.ts';
-import {emptySnapshot} from '../../../src/core/snapshot.ts';
+import type {KeepalivedFacts} from '../../../src/base/core/facts/keepalived.ts';
+import type {WebFacts, WebServiceFacts} from '../../../src/base/core/facts/web.ts';
+import type {Reading} from '../../../src/base/core/reading.ts';
+import {emptySnapshot} from '../../../src/base/core/snapshot.ts';
 import {judgeWeb} from '../../../src/probes/web/judge.ts';
 import {configOf, lost, seen, unit} from '../../actions/support/cluster.ts';
 import {galera, galeraStatus} from '../support/readings.ts';

@@ -1,8 +1,8 @@
 // Parsing the web services' responses: each is attributed to its service, and nothing invalid counts as healthy.
 
 import {expect, test} from 'vitest';
+import {createCertificateAuthority} from '../../../src/engine/runner/certificate-authority.ts';
 import {parseCertificate, parseHealthReports, parseResponses} from '../../../src/probes/web/parse.ts';
-import {createCertificateAuthority} from '../../../src/runner/certificate-authority.ts';
 
 const at = (port: number) => `http://127.0.0.1:${port}/healthz`;
 const word = (service: string, over: object = {}) =>

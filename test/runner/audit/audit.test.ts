@@ -1,8 +1,8 @@
 // The audit log. Changing, removing, inserting or truncating entries in one replica is detected.
 
 import {describe, expect, it} from 'vitest';
-import {type AuditBody, auditLine, genesis, parseAuditLine} from '../../../src/runner/audit/chain.ts';
-import {type AuditReplica, mergeAudit, verifyAudit} from '../../../src/runner/audit/verify.ts';
+import {type AuditBody, auditLine, genesis, parseAuditLine} from '../../../src/engine/runner/audit/chain.ts';
+import {type AuditReplica, mergeAudit, verifyAudit} from '../../../src/engine/runner/audit/verify.ts';
 
 function body(index: number): Omit<AuditBody, 'copies'> {
   return {

@@ -1,7 +1,7 @@
 // The log of a drill's attempts on a slow or failing disk.
 
 import {expect, it, onTestFinished, vi} from 'vitest';
-import {AttemptLog} from '../../../src/runner/drill/attempt-log.ts';
+import {AttemptLog} from '../../../src/engine/runner/drill/attempt-log.ts';
 
 function fakeFile() {
   const calls: string[] = [];

@@ -1,9 +1,9 @@
 // Two monotonic clocks are aligned without comparing wall clocks.
 
 import {expect, it} from 'vitest';
-import {accountSql} from '../../../src/runner/drill/canary-data.ts';
-import {ClockMap} from '../../../src/runner/drill/clock-map.ts';
-import {parseLine} from '../../../src/runner/drill/observer-protocol.ts';
+import {accountSql} from '../../../src/engine/runner/drill/canary-data.ts';
+import {ClockMap} from '../../../src/engine/runner/drill/clock-map.ts';
+import {parseLine} from '../../../src/engine/runner/drill/observer-protocol.ts';
 
 it('a delayed message does not shift the times of the others', () => {
   const clock = new ClockMap();

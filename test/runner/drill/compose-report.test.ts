@@ -1,13 +1,13 @@
 // What a drill's report says about the measurement, and when a drill passes or fails.
 
 import {describe, expect, it} from 'vitest';
-import type {Attempt} from '../../../src/core/drill/attempt.ts';
-import type {DrillSpec} from '../../../src/core/drill/drill.ts';
-import type {DrillReport} from '../../../src/core/drill/report.ts';
-import {composeReport, type ReportInput} from '../../../src/runner/drill/compose-report.ts';
-import type {DrillDeps} from '../../../src/runner/drill/drill-deps.ts';
-import {makePermit} from '../../../src/runner/permit.ts';
-import {findingText} from '../../../src/text/findings.ts';
+import type {Attempt} from '../../../src/base/core/drill/attempt.ts';
+import type {DrillSpec} from '../../../src/base/core/drill/drill.ts';
+import type {DrillReport} from '../../../src/base/core/drill/report.ts';
+import {findingText} from '../../../src/base/text/findings.ts';
+import {composeReport, type ReportInput} from '../../../src/engine/runner/drill/compose-report.ts';
+import type {DrillDeps} from '../../../src/engine/runner/drill/drill-deps.ts';
+import {makePermit} from '../../../src/engine/runner/permit.ts';
 import {buildDrillSpec} from '../../state/builders/drill.ts';
 import {labConfig} from '../../support/lab-config.ts';
 

@@ -6,10 +6,10 @@ import {existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, utimesSync, wr
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, beforeEach, expect, it} from 'vitest';
-import {armDeadMan, lastDrillAge, restoreHost} from '../../../src/runner/drill/dead-man.ts';
-import type {DrillDeps} from '../../../src/runner/drill/drill-deps.ts';
-import {makePermit} from '../../../src/runner/permit.ts';
-import type {HostWriter} from '../../../src/transport/host.ts';
+import {armDeadMan, lastDrillAge, restoreHost} from '../../../src/engine/runner/drill/dead-man.ts';
+import type {DrillDeps} from '../../../src/engine/runner/drill/drill-deps.ts';
+import {makePermit} from '../../../src/engine/runner/permit.ts';
+import type {HostWriter} from '../../../src/engine/transport/host.ts';
 import {buildDrillSpec} from '../../state/builders/drill.ts';
 import {labConfig} from '../../support/lab-config.ts';
 import {isSynced, syncStandIn} from '../../support/synced-files.ts';

@@ -1,8 +1,8 @@
 // Findings during a drill: which ones abort it, which are only recorded, and what a failed status check does.
 
 import {expect, it} from 'vitest';
-import {asFinding, type Finding} from '../../../src/core/finding.ts';
-import {Impact} from '../../../src/runner/drill/impact.ts';
+import {asFinding, type Finding} from '../../../src/base/core/finding.ts';
+import {Impact} from '../../../src/engine/runner/drill/impact.ts';
 
 const finding = (code: string, level: Finding['level']): Finding =>
   asFinding({code, level, where: 'server2', params: {}});

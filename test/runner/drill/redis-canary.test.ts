@@ -2,9 +2,13 @@
 
 import {describe, expect, it} from 'vitest';
 import {keySlot} from '../../../src/actions/verify/redis-key-slot.ts';
-import {HpchaError} from '../../../src/core/error.ts';
-import {redisKey} from '../../../src/runner/drill/canary-data.ts';
-import {type RedisLocations, redisCanary, type SendRedisCommand} from '../../../src/runner/drill/redis-canary.ts';
+import {HpchaError} from '../../../src/base/core/error.ts';
+import {redisKey} from '../../../src/engine/runner/drill/canary-data.ts';
+import {
+  type RedisLocations,
+  redisCanary,
+  type SendRedisCommand,
+} from '../../../src/engine/runner/drill/redis-canary.ts';
 
 const hosts = [1, 2, 3].map((number) => ({name: `server${number}`, address: `10.0.0.10${number}`}));
 const places = (mode: RedisLocations['mode']): RedisLocations => ({

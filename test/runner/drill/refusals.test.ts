@@ -1,11 +1,11 @@
 // The actions that must be refused during a drill. A dangerous plan fails the drill, and a safe plan does not.
 
 import {expect, it} from 'vitest';
-import type {DrillSpec} from '../../../src/core/drill/drill.ts';
-import {asFinding} from '../../../src/core/finding.ts';
-import type {PlanResult} from '../../../src/core/plan.ts';
-import type {DrillDeps} from '../../../src/runner/drill/drill-deps.ts';
-import {checkExpectations} from '../../../src/runner/drill/expectations.ts';
+import type {DrillSpec} from '../../../src/base/core/drill/drill.ts';
+import {asFinding} from '../../../src/base/core/finding.ts';
+import type {PlanResult} from '../../../src/base/core/plan.ts';
+import type {DrillDeps} from '../../../src/engine/runner/drill/drill-deps.ts';
+import {checkExpectations} from '../../../src/engine/runner/drill/expectations.ts';
 import {buildDrillSpec} from '../../state/builders/drill.ts';
 import {buildPlan} from '../../state/builders/state.ts';
 

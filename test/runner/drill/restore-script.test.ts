@@ -5,7 +5,7 @@ import {existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {expect, it, onTestFinished} from 'vitest';
-import {restoreScript} from '../../../src/runner/drill/dead-man.ts';
+import {restoreScript} from '../../../src/engine/runner/drill/dead-man.ts';
 
 it.each([
   ['true', 0],

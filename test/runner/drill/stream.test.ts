@@ -1,9 +1,9 @@
 // A canary stream records why an attempt failed.
 
 import {expect, test} from 'vitest';
-import {HpchaError} from '../../../src/core/error.ts';
-import {type RecordedAttempt, runStream} from '../../../src/runner/drill/stream.ts';
-import {commandFailed} from '../../../src/runner/operations/contract.ts';
+import {HpchaError} from '../../../src/base/core/error.ts';
+import {type RecordedAttempt, runStream} from '../../../src/engine/runner/drill/stream.ts';
+import {commandFailed} from '../../../src/engine/runner/operations/contract.ts';
 
 test.each([
   ['READONLY', new HpchaError({code: 'command', where: 'server1', what: 'any wording', programCode: 'READONLY'})],

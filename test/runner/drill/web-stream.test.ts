@@ -2,8 +2,8 @@
 
 import {createServer, type Server} from 'node:https';
 import {afterEach, describe, expect, it} from 'vitest';
-import {runWebCanary} from '../../../src/runner/drill/network-canaries.ts';
-import type {RecordedAttempt} from '../../../src/runner/drill/stream.ts';
+import {runWebCanary} from '../../../src/engine/runner/drill/network-canaries.ts';
+import type {RecordedAttempt} from '../../../src/engine/runner/drill/stream.ts';
 import {makeCertificate} from '../../support/test-certificate.ts';
 
 const {key, cert} = makeCertificate('DNS:cluster.example');

@@ -1,6 +1,6 @@
 // Bugs that are put into the automatic recovery on purpose, to show that the simulation finds them.
 
-const decisions = 'src/cluster/galera-bootstrap';
+const decisions = 'src/engine/cluster/galera-bootstrap';
 const dataLoss = 'no committed transaction is lost';
 
 /** `firstSeed` only saves time. If a change makes that seed pass, the search goes on from there. */

@@ -1,7 +1,7 @@
 // What the operations of a recovery plan do to a simulated server. An operation without a model fails the simulation.
 
 import {isPrimaryAlready, isStoppedAlready} from '../../../src/actions/mariadb/server.ts';
-import type {Operation} from '../../../src/core/operation.ts';
+import type {Operation} from '../../../src/base/core/operation.ts';
 import type {Group} from './group.ts';
 import type {Server} from './server.ts';
 

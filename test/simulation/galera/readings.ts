@@ -1,6 +1,6 @@
 // What the probes and the checks of a plan see of a simulated server.
 
-import type {GaleraFacts, GaleraRecoveryFacts} from '../../../src/core/facts/galera.ts';
+import type {GaleraFacts, GaleraRecoveryFacts} from '../../../src/base/core/facts/galera.ts';
 import {bootstrapFlag} from '../../../src/probes/mariadb/commands.ts';
 import {historyA, rested, unit} from '../../actions/support/cluster.ts';
 import type {Group} from './group.ts';

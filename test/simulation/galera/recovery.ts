@@ -2,11 +2,11 @@
 // wait for starting servers are the real code. The watch script, the cluster lock and the Runner are modelled here.
 
 import {planAutomaticRecovery} from '../../../src/actions/mariadb/auto-recover.ts';
-import type {ClusterConfig} from '../../../src/config/schema.ts';
-import type {Check} from '../../../src/core/check.ts';
-import type {Plan, PlanResult, Step} from '../../../src/core/plan.ts';
-import {emptySnapshot} from '../../../src/core/snapshot.ts';
-import {planAfterStart} from '../../../src/web/helpers/galera/plan-after-start.ts';
+import type {Check} from '../../../src/base/core/check.ts';
+import type {Plan, PlanResult, Step} from '../../../src/base/core/plan.ts';
+import {emptySnapshot} from '../../../src/base/core/snapshot.ts';
+import {planAfterStart} from '../../../src/controller/galera-recovery/plan-after-start.ts';
+import type {ClusterConfig} from '../../../src/engine/config/schema.ts';
 import {lost, seen} from '../../actions/support/cluster.ts';
 import type {Group} from './group.ts';
 import {type Host, NoResponse} from './hosts.ts';

@@ -1,6 +1,6 @@
 // The file system of one host. A power failure loses what was not synced, and the disk of /var can stall or fill up.
 
-import type {Files} from '../../../src/supervisor/system/system.ts';
+import type {Files} from '../../../src/controller/supervisor/system/system.ts';
 import type {Host} from './host.ts';
 import {failure, type Process} from './process.ts';
 

@@ -1,6 +1,6 @@
 // The keys and leases on which a majority of etcd agrees, with the requests of its JSON gateway.
 
-import type {HttpResponse} from '../../../src/supervisor/system/system.ts';
+import type {HttpResponse} from '../../../src/controller/supervisor/system/system.ts';
 
 type Stored = {key: string; value: string; mod_revision: string; lease: string | undefined};
 

@@ -4,8 +4,8 @@
 // lease its full time again. In old versions, a leader that was stuck goes on renewing leases after its replacement, and
 // revokes those that it saw expire when it continues (etcd-io/etcd#15247).
 
-import {majorityOf} from '../../../src/core/service.ts';
-import type {HttpResponse} from '../../../src/supervisor/system/system.ts';
+import {majorityOf} from '../../../src/base/core/service.ts';
+import type {HttpResponse} from '../../../src/controller/supervisor/system/system.ts';
 import {EtcdData, jsonResponse} from './etcd-data.ts';
 import type {Host} from './host.ts';
 import type {Listener} from './network.ts';

@@ -1,6 +1,6 @@
 // One controller or witness: its clock, its power, and its services as systemd runs them.
 
-import {leasePaths, leasePorts} from '../../../src/core/slurm-lease.ts';
+import {leasePaths, leasePorts} from '../../../src/base/core/slurm-lease.ts';
 import {Disk} from './disk.ts';
 import {Gate} from './gate.ts';
 import type {Listener} from './network.ts';

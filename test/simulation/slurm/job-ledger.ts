@@ -1,7 +1,7 @@
 // Follows every job that Slurm acknowledged, and checks what may be lost and what must be reported.
 
-import type {LostJobsReport} from '../../../src/core/facts/slurm-lease.ts';
-import {leasePaths} from '../../../src/core/slurm-lease.ts';
+import type {LostJobsReport} from '../../../src/base/core/facts/slurm-lease.ts';
+import {leasePaths} from '../../../src/base/core/slurm-lease.ts';
 import {jobDirectory, type Save, scriptOf} from './job-files.ts';
 import type {Slurmctld} from './slurmctld.ts';
 import type {World} from './world.ts';

@@ -1,6 +1,6 @@
 // The network between the controllers: links that are cut in one direction or both, and lost or late messages.
 
-import type {HttpClient, HttpResponse, ReceivedRequest} from '../../../src/supervisor/system/system.ts';
+import type {HttpClient, HttpResponse, ReceivedRequest} from '../../../src/controller/supervisor/system/system.ts';
 import type {Host} from './host.ts';
 import {failure, type Process} from './process.ts';
 import type {World} from './world.ts';

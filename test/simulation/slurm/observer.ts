@@ -1,9 +1,14 @@
 // Sees everything that happens in the cluster, and checks the guarantees about the lease, the gate and the saved state.
 // The guarantees about single jobs are in job-ledger.ts.
 
-import {majorityOf} from '../../../src/core/service.ts';
-import {leasePaths} from '../../../src/core/slurm-lease.ts';
-import {type Generation, generationName, newestFirst, packsOf} from '../../../src/supervisor/state/generation.ts';
+import {majorityOf} from '../../../src/base/core/service.ts';
+import {leasePaths} from '../../../src/base/core/slurm-lease.ts';
+import {
+  type Generation,
+  generationName,
+  newestFirst,
+  packsOf,
+} from '../../../src/controller/supervisor/state/generation.ts';
 import {Violation} from '../simulation.ts';
 import type {Host} from './host.ts';
 import {descendsFrom, type Save, saveIn} from './job-files.ts';

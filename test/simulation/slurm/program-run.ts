@@ -1,10 +1,10 @@
 // One run of `hpcha-tui slurm-ha` on a simulated host: the product's own code, on a System that is made of the models.
 
 import {hash} from 'node:crypto';
-import {leasePorts} from '../../../src/core/slurm-lease.ts';
-import {runSupervisorCommand} from '../../../src/supervisor/commands.ts';
-import {errorText} from '../../../src/supervisor/runtime.ts';
-import type {System} from '../../../src/supervisor/system/system.ts';
+import {leasePorts} from '../../../src/base/core/slurm-lease.ts';
+import {runSupervisorCommand} from '../../../src/controller/supervisor/commands.ts';
+import {errorText} from '../../../src/controller/supervisor/runtime.ts';
+import type {System} from '../../../src/controller/supervisor/system/system.ts';
 import type {Host} from './host.ts';
 import {Process} from './process.ts';
 import {runProgram} from './programs.ts';

@@ -1,6 +1,6 @@
 // The programs that the supervisor and the store run: nft, Slurm's clients and a few others.
 
-import type {RunOptions, RunResult} from '../../../src/supervisor/system/system.ts';
+import type {RunOptions, RunResult} from '../../../src/controller/supervisor/system/system.ts';
 import type {Host} from './host.ts';
 import {failure, type Process} from './process.ts';
 import type {Slurmctld} from './slurmctld.ts';

@@ -1,6 +1,6 @@
 // Slurm's failover under faults: the supervisors and state stores of a cluster, from its first start to its recovery.
 
-import {packsOf} from '../../../src/supervisor/state/generation.ts';
+import {packsOf} from '../../../src/controller/supervisor/state/generation.ts';
 import {type Schedule, type Simulation, type Trace, Violation} from '../simulation.ts';
 import {encodeJobState, maxJobId} from './job-files.ts';
 import {packPath} from './observer.ts';

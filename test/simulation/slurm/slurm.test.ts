@@ -24,7 +24,7 @@ test('a seed replays exactly', async () => {
 });
 
 test.each(plantedBugs)('$bug is found and shrunk', async ({guarantee, firstSeed, file, from, to}) => {
-  const edits = [{file: `src/supervisor/${file}`, from, to}];
+  const edits = [{file: `src/controller/supervisor/${file}`, from, to}];
   const {failure} = await runInThread({name: 'slurm', firstSeed, count: 2000, edits});
   expect(failure?.guarantee, failure?.text).toBe(guarantee);
   expect(failure.steps.length).toBeLessThanOrEqual(3);

@@ -1,7 +1,7 @@
 // A model of slurmctld: its queue, the files that it writes, its signals, and its commands to the compute nodes.
 
-import {leasePaths} from '../../../src/core/slurm-lease.ts';
-import type {DaemonExit} from '../../../src/supervisor/system/system.ts';
+import {leasePaths} from '../../../src/base/core/slurm-lease.ts';
+import type {DaemonExit} from '../../../src/controller/supervisor/system/system.ts';
 import type {Host} from './host.ts';
 import {encodeJobState, jobDirectory, maxJobId, type Save, saveIn, scriptOf} from './job-files.ts';
 import {Process} from './process.ts';

@@ -1,6 +1,6 @@
 // What each kind of step does. A step resolves when its fault is over or its command has finished.
 
-import {leasePaths} from '../../../src/core/slurm-lease.ts';
+import {leasePaths} from '../../../src/base/core/slurm-lease.ts';
 import type {Host, Service} from './host.ts';
 import type {Process} from './process.ts';
 import {ProgramRun} from './program-run.ts';

@@ -1,6 +1,6 @@
 // Remembers when each host had a fault, so that a failover or a lost job can be traced to a cause.
 
-import {majorityOf} from '../../../src/core/service.ts';
+import {majorityOf} from '../../../src/base/core/service.ts';
 import type {Host} from './host.ts';
 import type {World} from './world.ts';
 

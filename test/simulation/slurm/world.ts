@@ -1,6 +1,6 @@
 // A simulated cluster: the controllers with their settings, etcd, the network and the compute nodes.
 
-import {leasePaths, leaseSeconds} from '../../../src/core/slurm-lease.ts';
+import {leasePaths, leaseSeconds} from '../../../src/base/core/slurm-lease.ts';
 import {createRandom, type Random} from '../random.ts';
 import {Scheduler} from '../scheduler.ts';
 import type {Trace} from '../simulation.ts';

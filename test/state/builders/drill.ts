@@ -1,11 +1,11 @@
 // A drill's run as its journal tells it: the power of a controller taken away, watched through thirteen streams.
 
 import {canaryStreams} from '../../../src/actions/drills/canaries.ts';
-import type {DrillSpec, DrillState} from '../../../src/core/drill/drill.ts';
-import type {StreamTick} from '../../../src/core/drill/live-drill.ts';
-import type {Plan} from '../../../src/core/plan.ts';
-import type {RunEvent} from '../../../src/core/run-event.ts';
-import type {ConsoleEvent} from '../../../src/state/console-event.ts';
+import type {DrillSpec, DrillState} from '../../../src/base/core/drill/drill.ts';
+import type {StreamTick} from '../../../src/base/core/drill/live-drill.ts';
+import type {Plan} from '../../../src/base/core/plan.ts';
+import type {RunEvent} from '../../../src/base/core/run-event.ts';
+import type {ConsoleEvent} from '../../../src/terminal/state/console-event.ts';
 import {labConfig} from '../../support/lab-config.ts';
 import {startOfTest} from './judgement.ts';
 import {buildPlan} from './state.ts';

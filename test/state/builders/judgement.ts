@@ -1,10 +1,10 @@
 // Builds judgements for tests: a healthy cluster of any size, and faults put into it by name.
 
-import {asFinding, type Finding, sortFindings} from '../../../src/core/finding.ts';
-import {type CellLevel, worstLevel} from '../../../src/core/level.ts';
-import {type HostName, type ServiceId, services} from '../../../src/core/service.ts';
-import type {Cell, Judgement, ServiceVerdict} from '../../../src/core/verdict.ts';
-import {verbatim} from '../../../src/text/cells.ts';
+import {asFinding, type Finding, sortFindings} from '../../../src/base/core/finding.ts';
+import {type CellLevel, worstLevel} from '../../../src/base/core/level.ts';
+import {type HostName, type ServiceId, services} from '../../../src/base/core/service.ts';
+import type {Cell, Judgement, ServiceVerdict} from '../../../src/base/core/verdict.ts';
+import {verbatim} from '../../../src/base/text/cells.ts';
 
 export const startOfTest = Date.UTC(2026, 10, 23, 3, 4, 19);
 export const threeHosts: readonly HostName[] = ['server1', 'server2', 'server3'];

@@ -1,10 +1,10 @@
 // A console that is driven by key names, through the real key table, pages and reducer.
 
-import {readLine} from '../../../src/cli/console/command-line.ts';
-import type {ConsoleEvent} from '../../../src/state/console-event.ts';
-import {reduce} from '../../../src/state/reduce.ts';
-import type {Effect} from '../../../src/state/reduction.ts';
-import {terminalForms} from '../../../src/text/terminal-forms.ts';
+import {terminalForms} from '../../../src/base/text/terminal-forms.ts';
+import {readLine} from '../../../src/terminal/cli/console/command-line.ts';
+import type {ConsoleEvent} from '../../../src/terminal/state/console-event.ts';
+import {reduce} from '../../../src/terminal/state/reduce.ts';
+import type {Effect} from '../../../src/terminal/state/reduction.ts';
 import {eventOfPress} from '../../../src/views/key-event.ts';
 import {makeStyle} from '../../../src/views/kit/style.ts';
 import {screenText} from '../../../src/views/screen-text.ts';

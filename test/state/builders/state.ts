@@ -1,12 +1,12 @@
 // Builds states, plans and runs for tests.
 
-import type {Operation} from '../../../src/core/operation.ts';
-import type {Danger, Plan, Step} from '../../../src/core/plan.ts';
-import type {ActionPlan, ConsoleSummary} from '../../../src/state/console-deps.ts';
-import type {ConsoleEvent} from '../../../src/state/console-event.ts';
-import {type ConsoleState, initialState} from '../../../src/state/console-state.ts';
-import {reduce} from '../../../src/state/reduce.ts';
-import {forms} from '../../../src/text/action-forms.ts';
+import type {Operation} from '../../../src/base/core/operation.ts';
+import type {Danger, Plan, Step} from '../../../src/base/core/plan.ts';
+import {forms} from '../../../src/base/text/action-forms.ts';
+import type {ActionPlan, ConsoleSummary} from '../../../src/terminal/state/console-deps.ts';
+import type {ConsoleEvent} from '../../../src/terminal/state/console-event.ts';
+import {type ConsoleState, initialState} from '../../../src/terminal/state/console-state.ts';
+import {reduce} from '../../../src/terminal/state/reduce.ts';
 import {startOfTest, threeHosts, vip} from './judgement.ts';
 
 const phaseNames = ['prepare', 'glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived', 'web', 'verify'];

@@ -1,9 +1,9 @@
 // Builds jobs, nodes and the events that bring them onto the console's pages.
 
-import type {Job} from '../../../src/core/job.ts';
-import type {JobDetail, SlurmNode, TableTopic, WorkloadData, WorkloadQuery} from '../../../src/core/workload.ts';
-import type {ConsoleEvent} from '../../../src/state/console-event.ts';
-import {phaseOf} from '../../../src/workload/slurm-values.ts';
+import type {Job} from '../../../src/base/core/job.ts';
+import type {JobDetail, SlurmNode, TableTopic, WorkloadData, WorkloadQuery} from '../../../src/base/core/workload.ts';
+import {phaseOf} from '../../../src/engine/workload/slurm-values.ts';
+import type {ConsoleEvent} from '../../../src/terminal/state/console-event.ts';
 import {startOfTest} from './judgement.ts';
 
 export function buildJob(id: string, state: string, more: Partial<Job> = {}): Job {

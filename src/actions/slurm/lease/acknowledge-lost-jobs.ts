@@ -1,13 +1,13 @@
 // The plan of `acknowledge-lost-jobs`: records that an operator has seen which jobs were lost, which clears their
 // findings, and closes the accounting records of runaway jobs.
 
-import {slurmView} from '../../../cluster/slurm.ts';
-import type {ClusterConfig} from '../../../config/schema.ts';
-import {type LostJobsReport, timeText} from '../../../core/facts/slurm-lease.ts';
-import type {PlanResult} from '../../../core/plan.ts';
-import {readingValue} from '../../../core/reading.ts';
-import type {HostName} from '../../../core/service.ts';
-import {t} from '../../../text/phrases.ts';
+import {type LostJobsReport, timeText} from '../../../base/core/facts/slurm-lease.ts';
+import type {PlanResult} from '../../../base/core/plan.ts';
+import {readingValue} from '../../../base/core/reading.ts';
+import type {HostName} from '../../../base/core/service.ts';
+import {t} from '../../../base/text/phrases.ts';
+import {slurmView} from '../../../engine/cluster/slurm.ts';
+import type {ClusterConfig} from '../../../engine/config/schema.ts';
 import type {ActionContext} from '../../action.ts';
 import {runAlways} from '../../command-operations.ts';
 import {criticalFinding} from '../../common-findings.ts';

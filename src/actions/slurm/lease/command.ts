@@ -1,11 +1,11 @@
 // How plans call the supervisor's commands on a controller, and the checks that they wait for.
 
-import type {ControllerConfig} from '../../../config/schema.ts';
-import type {Argv} from '../../../core/argv.ts';
-import type {Check} from '../../../core/check.ts';
-import {executablePath} from '../../../core/executable-path.ts';
-import type {HostName} from '../../../core/service.ts';
-import {leasePaths, leasePorts, supervisorCommand} from '../../../core/slurm-lease.ts';
+import type {Argv} from '../../../base/core/argv.ts';
+import type {Check} from '../../../base/core/check.ts';
+import {executablePath} from '../../../base/core/executable-path.ts';
+import type {HostName} from '../../../base/core/service.ts';
+import {leasePaths, leasePorts, supervisorCommand} from '../../../base/core/slurm-lease.ts';
+import type {ControllerConfig} from '../../../engine/config/schema.ts';
 import {shellProgram} from '../../command-operations.ts';
 import {check} from '../../step.ts';
 

@@ -1,10 +1,10 @@
 // Moves Slurm's state and etcd's data onto file systems of their own, whose space no user can take.
 
 import {programText} from '../../../assets.ts';
-import {script} from '../../../core/argv.ts';
-import type {HostName} from '../../../core/service.ts';
-import {diskUnit, leasePaths, leaseUnits} from '../../../core/slurm-lease.ts';
-import {t} from '../../../text/phrases.ts';
+import {script} from '../../../base/core/argv.ts';
+import type {HostName} from '../../../base/core/service.ts';
+import {diskUnit, leasePaths, leaseUnits} from '../../../base/core/slurm-lease.ts';
+import {t} from '../../../base/text/phrases.ts';
 import {exitsZero, idempotentProgram} from '../../command-operations.ts';
 import type {RootFile} from '../../file-steps.ts';
 import {type HostStep, type PlanFragment, stageFragment} from '../../plan-fragment.ts';

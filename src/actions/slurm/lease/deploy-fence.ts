@@ -1,10 +1,10 @@
 // Deploys the nftables rules with which a compute node rejects a replaced slurmctld, and the unit that keeps them loaded.
 
-import {controllersWith} from '../../../config/hosts.ts';
-import type {ClusterConfig} from '../../../config/schema.ts';
-import type {Step} from '../../../core/plan.ts';
-import type {HostName} from '../../../core/service.ts';
-import {leasePaths, leasePorts} from '../../../core/slurm-lease.ts';
+import type {Step} from '../../../base/core/plan.ts';
+import type {HostName} from '../../../base/core/service.ts';
+import {leasePaths, leasePorts} from '../../../base/core/slurm-lease.ts';
+import {controllersWith} from '../../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../../engine/config/schema.ts';
 import {writeStep} from '../../file-steps.ts';
 import {render} from '../../render.ts';
 import {systemdDirectory} from '../../web/paths.ts';

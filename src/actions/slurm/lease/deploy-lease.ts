@@ -1,15 +1,15 @@
 // Deploys what the Slurm lease needs on every voter: certificates, etcd and the state store (docs/slurm-failover.md).
 
-import {leaseVoters, slurmNodes} from '../../../config/hosts.ts';
-import type {ClusterConfig, ControllerConfig} from '../../../config/schema.ts';
-import {script} from '../../../core/argv.ts';
-import type {Check} from '../../../core/check.ts';
-import type {ExecOperation} from '../../../core/operation.ts';
-import type {Step} from '../../../core/plan.ts';
-import type {HostName} from '../../../core/service.ts';
-import {diskUnit, leasePaths, leasePorts, leaseUnits, type SupervisorSettings} from '../../../core/slurm-lease.ts';
-import type {Snapshot} from '../../../core/snapshot.ts';
-import {t} from '../../../text/phrases.ts';
+import {script} from '../../../base/core/argv.ts';
+import type {Check} from '../../../base/core/check.ts';
+import type {ExecOperation} from '../../../base/core/operation.ts';
+import type {Step} from '../../../base/core/plan.ts';
+import type {HostName} from '../../../base/core/service.ts';
+import {diskUnit, leasePaths, leasePorts, leaseUnits, type SupervisorSettings} from '../../../base/core/slurm-lease.ts';
+import type {Snapshot} from '../../../base/core/snapshot.ts';
+import {t} from '../../../base/text/phrases.ts';
+import {leaseVoters, slurmNodes} from '../../../engine/config/hosts.ts';
+import type {ClusterConfig, ControllerConfig} from '../../../engine/config/schema.ts';
 import {exitsZero, shellProgram} from '../../command-operations.ts';
 import {directoryStep, filesStep, type RootFile} from '../../file-steps.ts';
 import {hostnames} from '../../hostnames.ts';

@@ -1,13 +1,13 @@
 // Moves Slurm's state from its directory into the state stores, and back if a cluster no longer has three voters.
 
-import {slurmView} from '../../../cluster/slurm.ts';
-import {controllersWith, hasSlurmLease, leaseVoters} from '../../../config/hosts.ts';
-import type {ClusterConfig} from '../../../config/schema.ts';
-import {type Argv, script} from '../../../core/argv.ts';
-import {maxConcurrentHosts} from '../../../core/concurrency.ts';
-import {diskUnit, leasePaths, leaseUnits} from '../../../core/slurm-lease.ts';
-import type {Snapshot} from '../../../core/snapshot.ts';
-import {t} from '../../../text/phrases.ts';
+import {type Argv, script} from '../../../base/core/argv.ts';
+import {maxConcurrentHosts} from '../../../base/core/concurrency.ts';
+import {diskUnit, leasePaths, leaseUnits} from '../../../base/core/slurm-lease.ts';
+import type {Snapshot} from '../../../base/core/snapshot.ts';
+import {t} from '../../../base/text/phrases.ts';
+import {slurmView} from '../../../engine/cluster/slurm.ts';
+import {controllersWith, hasSlurmLease, leaseVoters} from '../../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../../engine/config/schema.ts';
 import {exitsZero, idempotentProgram} from '../../command-operations.ts';
 import {hostnames} from '../../hostnames.ts';
 import {type HostStep, inSequence, type PlanFragment, stageFragment, unassignedStage} from '../../plan-fragment.ts';

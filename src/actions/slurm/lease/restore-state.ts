@@ -1,12 +1,12 @@
 // The plan of `restore-slurm-state`: continues from an older generation if the last saved one is damaged, or if etcd
 // has lost its record.
 
-import {slurmView} from '../../../cluster/slurm.ts';
-import {generationsOnDisks} from '../../../cluster/slurm-lease.ts';
-import {timeText} from '../../../core/facts/slurm-lease.ts';
-import type {Finding} from '../../../core/finding.ts';
-import type {PlanResult} from '../../../core/plan.ts';
-import {t} from '../../../text/phrases.ts';
+import {timeText} from '../../../base/core/facts/slurm-lease.ts';
+import type {Finding} from '../../../base/core/finding.ts';
+import type {PlanResult} from '../../../base/core/plan.ts';
+import {t} from '../../../base/text/phrases.ts';
+import {slurmView} from '../../../engine/cluster/slurm.ts';
+import {generationsOnDisks} from '../../../engine/cluster/slurm-lease.ts';
 import type {ActionContext} from '../../action.ts';
 import {runAlways} from '../../command-operations.ts';
 import {criticalFinding} from '../../common-findings.ts';

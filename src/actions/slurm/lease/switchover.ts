@@ -1,10 +1,10 @@
 // The step that moves the lease, and with it slurmctld, to another controller.
 
-import type {ClusterConfig} from '../../../config/schema.ts';
-import type {Operation} from '../../../core/operation.ts';
-import type {Step} from '../../../core/plan.ts';
-import type {HostName} from '../../../core/service.ts';
-import {t} from '../../../text/phrases.ts';
+import type {Operation} from '../../../base/core/operation.ts';
+import type {Step} from '../../../base/core/plan.ts';
+import type {HostName} from '../../../base/core/service.ts';
+import {t} from '../../../base/text/phrases.ts';
+import type {ClusterConfig} from '../../../engine/config/schema.ts';
 import {exitsZero} from '../../command-operations.ts';
 import {check, step} from '../../step.ts';
 import {slurmPaths} from '../paths.ts';

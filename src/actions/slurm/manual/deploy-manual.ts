@@ -2,15 +2,15 @@
 
 import {posix} from 'node:path';
 import {programText} from '../../../assets.ts';
-import {accountingHosts, controllersWith, hasManualSlurmFailover} from '../../../config/hosts.ts';
-import type {ClusterConfig} from '../../../config/schema.ts';
-import {script} from '../../../core/argv.ts';
-import type {Check} from '../../../core/check.ts';
-import type {Step} from '../../../core/plan.ts';
-import type {HostName} from '../../../core/service.ts';
-import {type ManualRole, manualFailover} from '../../../core/slurm-manual-failover.ts';
-import type {Snapshot} from '../../../core/snapshot.ts';
-import {t} from '../../../text/phrases.ts';
+import {script} from '../../../base/core/argv.ts';
+import type {Check} from '../../../base/core/check.ts';
+import type {Step} from '../../../base/core/plan.ts';
+import type {HostName} from '../../../base/core/service.ts';
+import {type ManualRole, manualFailover} from '../../../base/core/slurm-manual-failover.ts';
+import type {Snapshot} from '../../../base/core/snapshot.ts';
+import {t} from '../../../base/text/phrases.ts';
+import {accountingHosts, controllersWith, hasManualSlurmFailover} from '../../../engine/config/hosts.ts';
+import type {ClusterConfig} from '../../../engine/config/schema.ts';
 import {exitsZero} from '../../command-operations.ts';
 import {writeStep} from '../../file-steps.ts';
 import {allHostsSupport} from '../../platform.ts';

@@ -2,14 +2,14 @@
 //
 // Invariant: the state names the new controller only after the old one has stopped slurmctld or is known to be off.
 
-import {isConfirmedOff} from '../../../cluster/powered-off.ts';
-import {presenceFromPeers} from '../../../cluster/presence.ts';
-import {slurmView} from '../../../cluster/slurm.ts';
-import type {ClusterConfig} from '../../../config/schema.ts';
-import {applyOverrides, type Finding, type OverrideResult} from '../../../core/finding.ts';
-import type {Stage, Step} from '../../../core/plan.ts';
-import {type HostName, isRunning} from '../../../core/service.ts';
-import {t} from '../../../text/phrases.ts';
+import {applyOverrides, type Finding, type OverrideResult} from '../../../base/core/finding.ts';
+import type {Stage, Step} from '../../../base/core/plan.ts';
+import {type HostName, isRunning} from '../../../base/core/service.ts';
+import {t} from '../../../base/text/phrases.ts';
+import {isConfirmedOff} from '../../../engine/cluster/powered-off.ts';
+import {presenceFromPeers} from '../../../engine/cluster/presence.ts';
+import {slurmView} from '../../../engine/cluster/slurm.ts';
+import type {ClusterConfig} from '../../../engine/config/schema.ts';
 import type {ActionContext} from '../../action.ts';
 import {idempotentProgram} from '../../command-operations.ts';
 import {check, checkOn, step} from '../../step.ts';

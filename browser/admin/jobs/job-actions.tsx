@@ -1,0 +1,38 @@
+// The operator's buttons that hold, release or cancel any job through the `slurm-job` action.
+
+import type {ReactNode} from 'react';
+import {isHeld} from '../../../src/base/core/slurm-job.ts';
+import type {Job} from '../../shared/api/jobs.ts';
+import {pendingHetJobId} from '../../shared/api/jobs.ts';
+import {useSay} from '../../shared/words/use-words.tsx';
+import {ActionButton} from '../nodes/action-button.tsx';
+
+export function JobActions({job}: {readonly job: Job}): ReactNode {
+  const say = useSay();
+  if (job.phase === 'ended') return null;
+  const held = isHeld(job.reason);
+  const id = pendingHetJobId(job) ?? job.id;
+  const order = held ? 'release' : 'hold';
+  return (
+    <>
+      {job.phase === 'waiting' && (
+        <ActionButton action="slurm-job" input={{job: id, mode: order}} label={`${say(`job.${order}`)} ${id}`}>
+          {say(`job.${order}`)}
+        </ActionButton>
+      )}
+      {(job.phase === 'running' ? (['limit', 'requeue'] as const) : (['limit'] as const)).map((mode) => (
+        <ActionButton
+          key={mode}
+          action="slurm-job"
+          input={{job: job.id, mode}}
+          label={`${say(`job.${mode}`)} ${job.id}`}
+        >
+          {say(`job.${mode}`)}
+        </ActionButton>
+      ))}
+      <ActionButton action="slurm-job" input={{job: id, mode: 'cancel'}} label={`${say('job.cancel')} ${id}`}>
+        {say('frame.cancel')}
+      </ActionButton>
+    </>
+  );
+}

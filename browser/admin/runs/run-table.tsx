@@ -1,0 +1,42 @@
+// The table shared by the run list and the audit log: time, title, result, operator, duration and reason.
+
+import type {ReactNode} from 'react';
+import {formatDuration} from '../../../src/base/core/quantity.ts';
+import {momentText} from '../../shared/jobs/job-table.tsx';
+import {type Column, DataTable} from '../../shared/kit/data-table.tsx';
+import {capitalize} from '../../shared/words/capitalize.ts';
+import {useSay} from '../../shared/words/use-words.tsx';
+
+export type RunLine = {
+  readonly key: string;
+  readonly at: number;
+  /** The title, as text or as a link. */
+  readonly what: ReactNode;
+  readonly result: ReactNode;
+  readonly who: string;
+  readonly tookMs: number | null;
+  readonly reason: string | null;
+  /** The affected hosts, if the table shows them. */
+  readonly targets?: readonly string[];
+};
+
+export function RunTable({lines}: {readonly lines: readonly RunLine[]}): ReactNode {
+  const say = useSay();
+  const withTargets = lines.some(({targets}) => targets !== undefined);
+  const columns: readonly Column<RunLine>[] = [
+    {title: capitalize(say('runs.when')), nowrap: true, cell: ({at}) => momentText(at)},
+    {title: capitalize(say('runs.what')), cell: ({what}) => what},
+    {title: capitalize(say('runs.result')), cell: ({result}) => result},
+    {title: capitalize(say('runs.who')), cell: ({who}) => who},
+    ...(withTargets
+      ? [{title: capitalize(say('runs.targets')), cell: ({targets}: RunLine) => targets?.join(', ') || '–'}]
+      : []),
+    {
+      title: capitalize(say('runs.took')),
+      nowrap: true,
+      cell: ({tookMs}) => (tookMs === null ? '–' : formatDuration(tookMs)),
+    },
+    {title: capitalize(say('confirm.reason')), cell: ({reason}) => reason ?? '–'},
+  ];
+  return <DataTable columns={columns} rows={lines} keyOf={({key}) => key} />;
+}

@@ -1,0 +1,175 @@
+// Edits a job template: a new one, the user's own, a copy of a shared one, or one derived from a job.
+
+import {Button, Group, NativeSelect, SimpleGrid, Stack, TextInput} from '@mantine/core';
+import {type FormEvent, type ReactNode, useState} from 'react';
+import {fieldTypes} from '../../../src/base/core/web/apps.ts';
+import {
+  type App,
+  type Catalogue,
+  type Field,
+  getJobTemplate,
+  removeTemplate,
+  saveTemplate,
+  type Template,
+} from '../../shared/api/apps.ts';
+import {ConfirmButton} from '../../shared/kit/confirm-button.tsx';
+import {FailureNote} from '../../shared/kit/failure-note.tsx';
+import {fieldFaults} from '../../shared/kit/field-faults.ts';
+import {Panel} from '../../shared/kit/panel.tsx';
+import {ResourceView} from '../../shared/kit/resource-view.tsx';
+import {useMutation} from '../../shared/resource/use-mutation.ts';
+import {useResource} from '../../shared/resource/use-resource.ts';
+import {useRoute} from '../../shared/route/router.tsx';
+import {useSession} from '../../shared/session/use-session.tsx';
+import {useSay, useWords} from '../../shared/words/use-words.tsx';
+import {OptionFields, optionNames, typedIn} from '../submit/option-fields.tsx';
+import {ScriptField} from '../submit/script-field.tsx';
+
+const blank: Template = {title: {en: '', ko: ''}, fields: {}, slurm: {}, needs: [], script: '#!/bin/bash\n'};
+
+type EditorProps = {readonly catalogue: Catalogue; readonly app: App | undefined};
+
+export function TemplateEditor(props: EditorProps): ReactNode {
+  const job = useRoute().query.get('job');
+  const ofJob = useResource(job === null ? null : getJobTemplate(job));
+  if (job === null) return <Editor {...props} first={props.app ?? blank} />;
+  return <ResourceView resource={ofJob}>{(first) => <Editor {...props} first={first} />}</ResourceView>;
+}
+
+type Row = {readonly key: string; readonly name?: string; readonly field?: Field};
+
+function fieldIn(typed: (name: string) => string, {key, field}: Row): readonly [string, Field] {
+  const part = (name: string): string | undefined => typed(`${key}.${name}`) || undefined;
+  const bound = (name: string): number | undefined => (part(name) === undefined ? undefined : Number(part(name)));
+  const label = part('label');
+  return [
+    part('name') ?? '',
+    {
+      type: fieldTypes.find((each) => each === part('type')) ?? 'text',
+      label: label === undefined ? undefined : {en: label, ko: label},
+      default: part('default'),
+      optional: field?.optional ?? false,
+      min: bound('min'),
+      max: bound('max'),
+      choices: part('choices')?.split(/\s*,\s*/),
+    },
+  ];
+}
+
+function Editor({catalogue, app, first}: EditorProps & {readonly first: Template}): ReactNode {
+  const say = useSay();
+  const {language} = useWords();
+  const {go} = useRoute();
+  const own = useSession().account.unix === app?.owner ? app : undefined;
+  const {busy, failure, order} = useMutation();
+  const [id] = useState(() => own?.id ?? crypto.randomUUID().replaceAll('-', '').slice(16));
+  const [script, setScript] = useState(first.script);
+  const [rows, setRows] = useState<readonly Row[]>(
+    Object.entries(first.fields).map(([name, field]) => ({key: name, name, field})),
+  );
+  const faults = fieldFaults(failure, [...optionNames, 'licenses', 'script'], {'script-syntax': 'script'});
+  const save = (event: FormEvent<HTMLFormElement>): void => {
+    event.preventDefault();
+    const form = new FormData(event.currentTarget);
+    const typed = (name: string): string => String(form.get(name) ?? '').trim();
+    const options = Object.entries({...first.slurm, ...typedIn(event.currentTarget), licenses: typed('licenses')});
+    const template = {
+      title: {en: typed('title'), ko: typed('title')},
+      script,
+      needs: first.needs,
+      slurm: Object.fromEntries(options.filter(([, value]) => value !== '')),
+      fields: Object.fromEntries(rows.map((row) => fieldIn(typed, row))),
+    };
+    void order(saveTemplate(id, template, typed('group') || null), () => go(`apps/start/${id}`));
+  };
+  return (
+    <form onSubmit={save} className="stack">
+      <SimpleGrid cols={{base: 1, md: 2}}>
+        <Panel title={say('submit.script')}>
+          <ScriptField script={script} fault={faults.at('script') ?? null} change={setScript} />
+        </Panel>
+        <Panel title={say('submit.options')}>
+          <Stack gap="sm">
+            <TextInput
+              name="title"
+              label={say('template.title')}
+              defaultValue={first.title[language]}
+              maxLength={120}
+              required
+            />
+            <OptionFields typed={first.slurm} faultAt={faults.at} />
+            <TextInput
+              name="licenses"
+              label={say('template.licenses')}
+              defaultValue={first.slurm['licenses']}
+              placeholder="ansys:2"
+              error={faults.at('licenses')}
+            />
+            <NativeSelect
+              name="group"
+              label={say('template.group')}
+              defaultValue={own?.group ?? ''}
+              data={[{value: '', label: say('apps.none')}, ...catalogue.groups]}
+            />
+          </Stack>
+        </Panel>
+      </SimpleGrid>
+      <Panel
+        title={say('template.fields')}
+        aside={
+          <Button variant="default" size="xs" onClick={() => setRows([...rows, {key: crypto.randomUUID()}])}>
+            {say('template.add')}
+          </Button>
+        }
+      >
+        <span className="quiet">{say('template.fields-rule')}</span>
+        {rows.map((row) => (
+          <FieldRow key={row.key} row={row} remove={() => setRows(rows.filter((each) => each !== row))} />
+        ))}
+      </Panel>
+      {faults.rest !== null && <FailureNote failure={faults.rest} />}
+      <Group justify="space-between">
+        <Button type="submit" loading={busy}>
+          {say('template.save')}
+        </Button>
+        {own !== undefined && (
+          <ConfirmButton
+            label={say('template.delete')}
+            question={say('template.delete-ask')}
+            confirmed={() => void order(removeTemplate(id), () => go('apps'))}
+          />
+        )}
+      </Group>
+    </form>
+  );
+}
+
+function FieldRow({row: {key, name, field}, remove}: {readonly row: Row; readonly remove: () => void}): ReactNode {
+  const say = useSay();
+  const {language} = useWords();
+  const [type, setType] = useState<string>(field?.type ?? 'text');
+  const part = (
+    which: 'name' | 'label' | 'type' | 'default' | 'min' | 'max' | 'choices',
+    defaultValue: string | number = '',
+  ) => ({name: `${key}.${which}`, label: say(`template.${which}`), defaultValue, w: 150});
+  return (
+    <Group align="end" mt="xs" gap="xs">
+      <TextInput {...part('name', name)} pattern="[a-z][a-z0-9_]{0,31}" title="a-z 0-9 _" required />
+      <TextInput {...part('label', field?.label?.[language])} />
+      <NativeSelect
+        {...part('type', type)}
+        onChange={(event) => setType(event.currentTarget.value)}
+        data={fieldTypes.map((value) => ({value, label: say(`template.type.${value}`)}))}
+      />
+      <TextInput {...part('default', field?.default)} />
+      {type === 'number' &&
+        (['min', 'max'] as const).map((bound) => (
+          <TextInput key={bound} {...part(bound, field?.[bound])} type="number" step="any" w={90} />
+        ))}
+      {type === 'choice' && <TextInput {...part('choices', field?.choices?.join(', '))} required />}
+      <Button variant="default" onClick={remove}>
+        {say('template.delete')}
+      </Button>
+    </Group>
+  );
+}

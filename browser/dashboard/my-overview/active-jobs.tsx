@@ -1,0 +1,94 @@
+// The user's running jobs, and their pending jobs with the start time that Slurm expects.
+
+import type {ReactNode} from 'react';
+import {formatCount} from '../../../src/base/core/quantity.ts';
+import {waitingReason} from '../../../src/base/text/job-reasons.ts';
+import {type Job, type JobPage, type JobPhase, listJobs} from '../../shared/api/jobs.ts';
+import {useOnJobEvent} from '../../shared/jobs/job-list.tsx';
+import {JobState} from '../../shared/jobs/job-state.tsx';
+import {jobTime, momentText} from '../../shared/jobs/job-table.tsx';
+import {type Column, DataTable} from '../../shared/kit/data-table.tsx';
+import {Note} from '../../shared/kit/failure-note.tsx';
+import {EmptyState, Panel} from '../../shared/kit/panel.tsx';
+import {ResourceView} from '../../shared/kit/resource-view.tsx';
+import {type Resource, useResource} from '../../shared/resource/use-resource.ts';
+import {Link} from '../../shared/route/router.tsx';
+import {useSay, useWords} from '../../shared/words/use-words.tsx';
+import style from './my-overview.module.css';
+
+const jobsPerPhase = 5;
+
+/** Each phase is fetched separately, so that many pending jobs do not hide the running ones. */
+function useJobsIn(phase: JobPhase): Resource<JobPage> {
+  const resource = useResource(listJobs({phase, name: '', user: 'me', days: 1, offset: 0, limit: jobsPerPhase}), 30);
+  useOnJobEvent(resource.again);
+  return resource;
+}
+
+export function ActiveJobs(): ReactNode {
+  const say = useSay();
+  const [running, pending] = [useJobsIn('running'), useJobsIn('waiting')];
+  const both: Resource<readonly JobPage[]> = {
+    value: running.value && pending.value && [running.value, pending.value],
+    at: running.failure === null ? pending.at : running.at,
+    failure: running.failure ?? pending.failure,
+    loading: running.loading || pending.loading,
+    again: () => {
+      running.again();
+      pending.again();
+    },
+  };
+  const total = both.value?.reduce((sum, page) => sum + page.total, 0) ?? 0;
+  const hasMore = both.value?.some((page) => page.total > page.jobs.length);
+  return (
+    <Panel
+      title={say('mine.jobs')}
+      flush
+      aside={hasMore ? <Link to="jobs">{say('mine.show-all', {count: formatCount(total)})}</Link> : undefined}
+    >
+      <ResourceView resource={both} lines={2}>
+        {(pages) => (
+          <>
+            {pages.some(({missing}) => missing === 'queue') && <Note level="warning">{say('jobs.queue-cut')}</Note>}
+            <Jobs jobs={pages.flatMap(({jobs}) => jobs)} />
+          </>
+        )}
+      </ResourceView>
+    </Panel>
+  );
+}
+
+function Jobs({jobs}: {readonly jobs: readonly Job[]}): ReactNode {
+  const say = useSay();
+  const {language} = useWords();
+  if (jobs.length === 0) return <EmptyState>{say('mine.no-jobs')}</EmptyState>;
+  const timeOf = (job: Job): string => {
+    if (job.phase !== 'waiting') return jobTime(job, (elapsed, limit) => say('job.time-of', {elapsed, limit}));
+    return job.startedAt === null ? say('mine.no-start') : say('apps.expected', {time: momentText(job.startedAt)});
+  };
+  const columns: readonly Column<Job>[] = [
+    {
+      title: say('job.id'),
+      cell: ({id}) => (
+        <Link to={`jobs/${encodeURIComponent(id)}`} className={style['long']}>
+          {id}
+        </Link>
+      ),
+    },
+    {title: say('job.name'), cell: ({name}) => <span className={style['long']}>{name}</span>},
+    {
+      title: say('job.state'),
+      cell: ({state, reason}) => (
+        <>
+          <JobState state={state} />
+          {reason !== null && <div className="quiet">{waitingReason(reason, language)}</div>}
+        </>
+      ),
+    },
+    {title: say('job.partition'), cell: ({partition}) => partition ?? '–'},
+    {title: say('job.time'), nowrap: true, cell: timeOf},
+  ];
+  // A job that starts between the two requests is in both responses.
+  const rows = jobs.filter(({id}, index) => jobs.findIndex((other) => other.id === id) === index);
+  return <DataTable columns={columns} rows={rows} keyOf={({id}) => id} />;
+}

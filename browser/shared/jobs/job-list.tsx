@@ -1,0 +1,199 @@
+// A job list with filters and paging. It reloads periodically and after each job event.
+
+import {Button, NativeSelect, TextInput} from '@mantine/core';
+import type {ReactNode} from 'react';
+import {useEffect} from 'react';
+import {formatCount} from '../../../src/base/core/quantity.ts';
+import type {Job, JobPage} from '../api/jobs.ts';
+import {listJobs, phases} from '../api/jobs.ts';
+import {ChoiceRow} from '../kit/choice-row.tsx';
+import {Note} from '../kit/failure-note.tsx';
+import {PageHead} from '../kit/page-head.tsx';
+import {EmptyState, Panel} from '../kit/panel.tsx';
+import {ResourceView} from '../kit/resource-view.tsx';
+import {useLive} from '../live/use-live.tsx';
+import {useResource} from '../resource/use-resource.ts';
+import {useSay} from '../words/use-words.tsx';
+import {
+  dayChoices,
+  filterOf,
+  isAccount,
+  type JobListState,
+  pageSize,
+  useDebouncedText,
+  useJobListState,
+} from './job-filter.ts';
+import {JobTable} from './job-table.tsx';
+
+const choices = ['all', ...phases] as const;
+
+type JobListProps = {
+  readonly whose: 'mine' | 'all';
+  readonly actions?: (job: Job, again: () => void) => ReactNode;
+  readonly aside?: ReactNode;
+};
+
+export function JobList({whose, actions, aside}: JobListProps): ReactNode {
+  const say = useSay();
+  const list = useJobListState();
+  const resource = useResource(listJobs(filterOf(list.shown, whose)), 30);
+  useOnJobEvent(resource.again);
+  const title = say(whose === 'mine' ? 'jobs.mine' : 'jobs.all');
+  return (
+    <>
+      <PageHead title={title} lead={whose === 'all' ? say('jobs.all-lead') : undefined}>
+        <Filters list={list} withUser={whose === 'all'} />
+        {aside}
+      </PageHead>
+      <ResourceView resource={resource}>
+        {(page) => (
+          <>
+            <Missing page={page} wanted={list.shown.days} />
+            <Panel title={title} flush aside={<Pager page={page} list={list} />}>
+              {page.jobs.length === 0 ? (
+                <NoJobs page={page} list={list} />
+              ) : (
+                <JobTable
+                  jobs={page.jobs}
+                  withUser={whose === 'all'}
+                  {...(actions === undefined ? {} : {actions: (job: Job) => actions(job, resource.again)})}
+                />
+              )}
+            </Panel>
+          </>
+        )}
+      </ResourceView>
+    </>
+  );
+}
+
+function Filters({
+  list: {shown, show},
+  withUser,
+}: {
+  readonly list: JobListState;
+  readonly withUser: boolean;
+}): ReactNode {
+  const say = useSay();
+  const [name, typeName] = useDebouncedText(shown.name, (text) => show({name: text}));
+  const [user, typeUser] = useDebouncedText(shown.user, (text) => show({user: text.trim()}));
+  return (
+    <>
+      <TextInput
+        data-filter
+        type="search"
+        aria-label={say('jobs.filter')}
+        placeholder={say('jobs.filter')}
+        value={name}
+        maxLength={256}
+        onChange={(event) => typeName(event.currentTarget.value)}
+      />
+      {withUser && (
+        <TextInput
+          type="search"
+          aria-label={say('jobs.filter-user')}
+          placeholder={say('jobs.filter-user')}
+          value={user}
+          error={user !== '' && !isAccount(user.trim()) && say('jobs.user-rule')}
+          onChange={(event) => typeUser(event.currentTarget.value)}
+        />
+      )}
+      <ChoiceRow
+        label={say('jobs.phase')}
+        options={choices}
+        word={(one) => say(one === 'all' ? 'frame.all' : `jobs.${one}`)}
+        chosen={shown.phase}
+        choose={(phase) => show({phase})}
+      />
+      {(shown.phase === 'all' || shown.phase === 'ended') && (
+        <NativeSelect
+          aria-label={say('jobs.days')}
+          value={String(shown.days)}
+          data={dayChoices.map((days) => ({value: String(days), label: say('jobs.last-days', {days})}))}
+          onChange={(event) => show({days: Number(event.currentTarget.value)})}
+        />
+      )}
+    </>
+  );
+}
+
+function Missing({page, wanted}: {readonly page: JobPage; readonly wanted: number}): ReactNode {
+  const say = useSay();
+  return (
+    <>
+      {page.missing === 'accounting' && <Note level="warning">{say('jobs.no-accounting')}</Note>}
+      {page.missing === 'queue' && <Note level="warning">{say('jobs.queue-cut')}</Note>}
+      {page.days < wanted && <Note level="warning">{say('jobs.days-cut', {days: page.days})}</Note>}
+    </>
+  );
+}
+
+/** Explains why the list is empty, and offers a wider search. */
+function NoJobs({page, list: {shown, show}}: {readonly page: JobPage; readonly list: JobListState}): ReactNode {
+  const say = useSay();
+  const isPastEnd = page.total > 0;
+  const lastPage = Math.ceil(page.total / pageSize);
+  useEffect(() => {
+    if (isPastEnd) show({page: lastPage});
+  });
+  const isFiltered = shown.name !== '' || shown.user !== '' || shown.phase !== 'all';
+  if (shown.phase === 'waiting' || shown.phase === 'running') return <EmptyState>{say('jobs.none')}</EmptyState>;
+  const more = dayChoices.find((days) => days > shown.days);
+  return (
+    <EmptyState>
+      {say(isFiltered ? 'jobs.none' : 'jobs.none-at-all')} {say('jobs.days-limit', {days: page.days})}
+      {more !== undefined && page.days >= shown.days && (
+        <>
+          <br />
+          <Button variant="default" size="xs" mt="xs" onClick={() => show({days: more})}>
+            {say('jobs.search-days', {days: more})}
+          </Button>
+        </>
+      )}
+    </EmptyState>
+  );
+}
+
+function Pager({page, list: {shown, show}}: {readonly page: JobPage; readonly list: JobListState}): ReactNode {
+  const say = useSay();
+  if (page.jobs.length === 0) return null;
+  const offset = (shown.page - 1) * pageSize;
+  const last = offset + page.jobs.length;
+  const [from, to, total] = [offset + 1, last, page.total].map(formatCount);
+  return (
+    <>
+      <span>{say('jobs.of', {first: from ?? '', last: to ?? '', total: total ?? ''})}</span>
+      {page.total > pageSize && (
+        <Button.Group>
+          <Button
+            variant="default"
+            size="compact-xs"
+            disabled={shown.page === 1}
+            onClick={() => show({page: shown.page - 1}, 'turn')}
+          >
+            {say('jobs.newer')}
+          </Button>
+          <Button
+            variant="default"
+            size="compact-xs"
+            disabled={last >= page.total}
+            onClick={() => show({page: shown.page + 1}, 'turn')}
+          >
+            {say('jobs.older')}
+          </Button>
+        </Button.Group>
+      )}
+    </>
+  );
+}
+
+/** Calls back after a job event or a gap in the events. Bursts are debounced. */
+export function useOnJobEvent(call: () => void): void {
+  const {events, gaps} = useLive();
+  const newest = events.find(({event}) => event.kind === 'job')?.id ?? null;
+  useEffect(() => {
+    if (newest === null && gaps === 0) return;
+    const timer = setTimeout(call, 300);
+    return () => clearTimeout(timer);
+  }, [newest, gaps, call]);
+}

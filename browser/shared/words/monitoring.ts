@@ -1,0 +1,58 @@
+// The texts of the monitoring pages.
+
+import type {Messages} from '../../../src/base/core/message.ts';
+
+export const monitoringTexts = {
+  'matrix.title': {en: 'Matrix', ko: '매트릭스'},
+  'matrix.lead': {en: 'The status of every service on every controller.', ko: '모든 컨트롤러의 서비스 상태입니다.'},
+  'matrix.service': {en: 'Service', ko: '서비스'},
+  'matrix.line': {en: 'Summary', ko: '요약'},
+  'services.title': {en: 'Services', ko: '서비스'},
+  'services.facts': {en: 'All values', ko: '전체 값'},
+  'services.fact': {en: 'Item', ko: '항목'},
+  'services.of-cluster': {en: 'Cluster-wide', ko: '클러스터 전체'},
+  'services.none': {en: 'Unknown service: {name}.', ko: '{name} 서비스가 없습니다.'},
+  'services.lost-value': {en: 'stale, last known value', ko: '끊김, 마지막 값'},
+  'findings.title': {en: 'Findings', ko: '진단 결과'},
+  'findings.lead': {
+    en: 'The most severe findings come first. Open one to see its rule and evidence.',
+    ko: '심각도순으로 표시합니다. 항목을 열면 규칙과 근거를 볼 수 있습니다.',
+  },
+  'findings.level': {en: 'Severity', ko: '심각도'},
+  'findings.filter': {en: 'Filter by text, code or host', ko: '내용, 코드, 호스트로 검색'},
+  'findings.hidden': {en: '{count} are hidden by the filter', ko: '필터로 {count}건 숨김'},
+  'charts.title': {en: 'Charts', ko: '차트'},
+  'charts.lead': {
+    en: 'History from Prometheus on the controllers. A gap means that no data was collected.',
+    ko: '컨트롤러의 Prometheus 기록입니다. 빈 구간은 데이터가 수집되지 않은 시간입니다.',
+  },
+  'charts.range': {en: 'Period', ko: '기간'},
+  'charts.hour': {en: '1 hour', ko: '1시간'},
+  'charts.day': {en: '24 hours', ko: '24시간'},
+  'charts.week': {en: '7 days', ko: '7일'},
+  'charts.empty': {en: 'No data for this period.', ko: '이 기간의 기록이 없습니다.'},
+  'charts.now': {en: 'now', ko: '현재'},
+  'charts.table': {en: 'As a table', ko: '표로 보기'},
+  'charts.last': {en: 'Last', ko: '마지막'},
+  'charts.least': {en: 'Minimum', ko: '최소'},
+  'charts.most': {en: 'Maximum', ko: '최대'},
+  'charts.series': {en: 'Series', ko: '계열'},
+  'events.title': {en: 'Events', ko: '이벤트'},
+  'events.lead': {
+    en: 'Unacknowledged alerts, and changes since this page was opened.',
+    ko: '이 페이지를 연 뒤의 변화와 확인을 기다리는 알림입니다.',
+  },
+  'events.alerts': {en: 'Unacknowledged alerts', ko: '미확인 알림'},
+  'events.all': {en: 'All events', ko: '전체 이벤트'},
+  'events.over': {en: '{what}: resolved', ko: '{what}: 해소됨'},
+  'events.job': {en: 'job {job} {name}: {state}', ko: '작업 {job} {name}: {state}'},
+  'events.job-from': {en: 'job {job} {name}: {was} → {state}', ko: '작업 {job} {name}: {was} → {state}'},
+  'events.run': {en: '{title}: {state}', ko: '{title}: {state}'},
+  'events.by': {en: 'by {name}', ko: '{name}'},
+  'events.acknowledge': {en: 'Acknowledge', ko: '확인 처리'},
+  'events.acknowledged': {en: 'Acknowledged', ko: '확인 처리됨'},
+  'events.kept': {
+    en: 'All users see this comment from {by} for 30 days. Nothing else in the cluster is changed.',
+    ko: '{by}의 메모로 30일 동안 모든 사용자에게 표시됩니다. 그 밖에 클러스터는 바뀌지 않습니다.',
+  },
+} as const satisfies Messages;

@@ -1,0 +1,155 @@
+// The helpers `hold-brick`, `settle-bricks` and `compare-bricks` (docs/volume-repair.md#what-survives-a-power-failure).
+
+import {existsSync} from 'node:fs';
+import {rm, stat, writeFile} from 'node:fs/promises';
+import {setTimeout as sleep} from 'node:timers/promises';
+import {comparisonFailedFile, differingFile, repairedFile, unsettledFile} from '../../base/core/brick-comparison.ts';
+import {writeDurably} from '../../base/system/write-durably.ts';
+import {brickAttributes as attributes} from './attributes.ts';
+import {compareCopies, type Difference} from './compare-copies.ts';
+import type {Pace} from './first-difference.ts';
+import {stopWarningClients, warnClients} from './heal-index.ts';
+import {holdBrick} from './hold-brick.ts';
+import {markSuspects} from './mark-suspects.ts';
+import {mountedVolume} from './mounted-volume.ts';
+import {type Brick, type ReplicaSet, readReplicaSet} from './replica-set.ts';
+import {glusterdState, isConnected, isMounted, responds, withViews} from './views.ts';
+import type {Copy} from './walk.ts';
+
+const maxLoggedPaths = 100;
+
+/** Runs before glusterd after an unclean boot. */
+export async function runHoldBrick(): Promise<number> {
+  const set = await ownReplicaSet();
+  if (set === null) return 0;
+  const flushedAt = (await stat(unsettledFile)).mtimeMs;
+  const own = {brick: set.own, root: set.own.path};
+  log(`The brick may have lost what it received after ${new Date(flushedAt).toISOString()}.`);
+  await warnClients(own.root);
+  const outcome = await holdBrick(set, {
+    mark: (enough) =>
+      withViews(
+        'hold',
+        set.bricks.filter((brick) => brick !== set.own),
+        async (peers) =>
+          enough(peers.map(({brick}) => brick)) &&
+          whileConnected(peers, async () => {
+            log(
+              `Entries marked for a heal onto this brick: ${await markSuspects({own, peers, flushedAt, attributes})}`,
+            );
+          }),
+      ),
+    isHostUp: async (brick) => (await glusterdState(brick)) !== 'unreachable',
+    operationRuns: () => existsSync('/run/hpcha/op.json'),
+    pause: () => sleep(500),
+    now: () => performance.now(),
+  });
+  if (outcome === 'unmarked') log('The other bricks have no quorum. This brick starts now and is compared afterwards.');
+  return 0;
+}
+
+/** Runs after an unclean boot, until the suspects have been compared on all bricks. */
+export async function runSettleBricks(): Promise<number> {
+  const set = await ownReplicaSet();
+  if (set !== null) {
+    await compareAll(set, (await stat(unsettledFile)).mtimeMs);
+    await stopWarningClients(set.own.path);
+  }
+  await rm(unsettledFile);
+  return 0;
+}
+
+/** Runs on a schedule, and reads every file. */
+export async function runCompareBricks(): Promise<number> {
+  const set = await ownReplicaSet();
+  if (set === null) return 0;
+  const differences = await compareAll(set, undefined);
+  const list = (wanted: boolean): Buffer =>
+    Buffer.from(differences.map(({path, isRepaired}) => (isRepaired === wanted ? `${path}\0` : '')).join(''), 'latin1');
+  await writeDurably(repairedFile, list(true));
+  await writeDurably(differingFile, list(false));
+  return 0;
+}
+
+/** An empty directory is a disk that is not mounted or was replaced. Nothing may make it look like a brick. */
+async function ownReplicaSet(): Promise<ReplicaSet | null> {
+  const set = await readReplicaSet(setting('HPCHA_VOLUME'));
+  return set !== null && existsSync(`${set.own.path}/.glusterfs`) ? set : null;
+}
+
+/** After a power failure, the bricks that are back are compared without waiting for the others, and again with them. */
+async function compareAll({bricks}: ReplicaSet, flushedAt: number | undefined): Promise<readonly Difference[]> {
+  const mount = setting('HPCHA_MOUNT');
+  const dataBricks = bricks.filter(({isArbiter}) => !isArbiter).length;
+  const shared = {dataBricks, flushedAt, attributes, volume: mountedVolume(mount)};
+  const differences = new Map<string, Difference>();
+  let compared: readonly Brick[] = [];
+  const isWorthComparing = (serving: readonly Brick[]): boolean =>
+    serving.length >= (flushedAt === undefined ? bricks.length : 2) && serving.some((one) => !compared.includes(one));
+  const compare = async (copies: readonly Copy[]): Promise<void> => {
+    for await (const difference of compareCopies({...shared, copies, pace: pace(flushedAt === undefined)})) {
+      const name = JSON.stringify(Buffer.from(difference.path, 'latin1').toString());
+      if (differences.size < maxLoggedPaths) log(`${difference.isRepaired ? 'Repairing' : 'Cannot repair'} ${name}`);
+      differences.set(difference.path, difference);
+    }
+  };
+  try {
+    for (let waitMs = 500; compared.length < bricks.length; waitMs = Math.min(2 * waitMs, 4_000)) {
+      await sleep(waitMs);
+      if (!(await isMounted(mount)) || !(await responds({root: mount}))) continue;
+      const links = await Promise.all(bricks.map((brick) => isConnected(mount, brick)));
+      const connected = bricks.filter((_brick, index) => links[index]);
+      if (!isWorthComparing(connected)) continue;
+      await withViews(flushedAt === undefined ? 'compare' : 'settle', connected, async (copies) => {
+        const serving = copies.map(({brick}) => brick);
+        if (!isWorthComparing(serving) || !(await whileConnected(copies, () => compare(copies)))) return;
+        compared = serving;
+        log(`Compared the bricks of ${serving.map(({host}) => host).join(', ')}. Differences: ${differences.size}`);
+      });
+    }
+  } catch (thrown) {
+    await writeFile(comparisonFailedFile, '');
+    throw thrown;
+  }
+  await rm(comparisonFailedFile, {force: true});
+  return [...differences.values()];
+}
+
+/** Returns false if a brick disconnected during the work. */
+async function whileConnected(copies: readonly Copy[], work: () => Promise<void>): Promise<boolean> {
+  const allRespond = async (): Promise<boolean> => (await Promise.all(copies.map(responds))).every(Boolean);
+  try {
+    await work();
+    return await allRespond();
+  } catch (thrown) {
+    const isDisconnection = /ENOTCONN|not connected/.test(String(thrown));
+    if (!isDisconnection && (await allRespond())) throw thrown;
+    log('A brick disconnected before the work was finished.');
+    return false;
+  }
+}
+
+/** The bricks' processes do the reading, so a low priority of this process would not spare them. Pauses do. */
+function pace(isScheduled: boolean): Pace {
+  let workingSince = performance.now();
+  return {
+    // The kernel caches a view's attributes for one second.
+    awaitWrites: () => sleep(1_100),
+    rest: async () => {
+      const workedMs = performance.now() - workingSince;
+      if (!isScheduled || workedMs < 100) return;
+      await sleep(2 * Math.min(workedMs, 1_000));
+      workingSince = performance.now();
+    },
+  };
+}
+
+function setting(name: string): string {
+  const value = process.env[name];
+  if (value === undefined) throw new Error(`${name} is not set. Start this helper through its systemd unit.`);
+  return value;
+}
+
+function log(line: string): void {
+  process.stdout.write(`${line}\n`);
+}

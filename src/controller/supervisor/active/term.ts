@@ -1,0 +1,170 @@
+// One term: from taking the lease, through starting and guarding slurmctld, to its final save.
+
+import type {SupervisorProblem, SupervisorStatus} from '../../../base/core/facts/slurm-lease.ts';
+import {slurmLines, slurmValue} from '../../../base/core/slurm-conf.ts';
+import {leasePaths} from '../../../base/core/slurm-lease.ts';
+import type {ClusterAccess} from '../cluster-access.ts';
+import type {DiskWatch} from '../disk-watch.ts';
+import {unlessMissing} from '../files.ts';
+import type {Put} from '../lease/etcd.ts';
+import type {HeldLease} from '../lease/held-lease.ts';
+import {lostJobsPut} from '../lease/records.ts';
+import {errorText, pause, repeatUntil, timeoutSignal} from '../runtime.ts';
+import {DamagedStateError} from '../state/damage.ts';
+import {generationName} from '../state/generation.ts';
+import {jobIdRangeOf} from '../state/job-ids.ts';
+import {keepLostJobs} from '../state/lost-jobs.ts';
+import type {System} from '../system/system.ts';
+import {accountingCheckMs, createAccountingGuard} from './accounting-connection.ts';
+import {refreshDaemonConf} from './daemon-conf.ts';
+import {serveUntilEnd} from './guard.ts';
+import {installGate, type NetworkGate} from './network-gate.ts';
+import {type PreparedState, prepareState, retireState} from './prepare-state.ts';
+import type {RegistrationWatch} from './registration.ts';
+import {digestSlurmConf, prepareRecovery} from './runtime-changes.ts';
+import {isAccountingUsable, readSlurmAccount, type Slurmctld, startSlurmctld} from './slurmctld.ts';
+import {StateSaver} from './state-saver.ts';
+
+export type TermContext = ClusterAccess & {
+  readonly lease: HeldLease;
+  /** Aborts when systemd stops the supervisor. */
+  readonly stop: AbortSignal;
+  readonly report: (status: SupervisorStatus) => void;
+  readonly registration: RegistrationWatch;
+  readonly diskFault: DiskWatch;
+  /** A slurmctld has served since this supervisor started. */
+  readonly isFailover: boolean;
+};
+
+/** Loading a large state, or waiting for a slurmdbd that hangs, takes a while. */
+const startTimeoutMs = 300_000;
+
+const forwardedSignals = ['SIGHUP', 'SIGUSR2'] as const;
+
+/** Resolves to what ended the term; null after an orderly stop. It releases the lease in every case. */
+export async function runTerm(context: TermContext): Promise<SupervisorProblem | null> {
+  const {system, settings, replicas, lease} = context;
+  let failure: SupervisorProblem['kind'] = 'host';
+  let daemon: Slurmctld | undefined;
+  let forwarders: readonly (() => void)[] = [];
+  try {
+    lease.keepFor(startTimeoutMs);
+    const head = lease.inheritedHead;
+    if (head === null) throw new DamagedStateError('etcd names no saved state');
+    const [conf, confDigest, account] = await Promise.all([
+      refreshDaemonConf(system, settings),
+      digestSlurmConf(system, settings.slurmConf),
+      readSlurmAccount(system),
+    ]);
+    const [prepared, hasAccounting] = await Promise.all([
+      prepareState(system, replicas, head, leasePaths.liveState, jobIdRangeOf(conf)),
+      isAccountingUsable(system, settings),
+    ]);
+
+    failure = 'start';
+    const term = prepared.source.term + 1;
+    system.log(`term ${term}: starting slurmctld from generation ${generationName(prepared.source)}`);
+    const keepsRuntimeChanges = await prepareRecovery(system, leasePaths.liveState, confDigest, context.isFailover);
+    if (!keepsRuntimeChanges)
+      system.log('the partitions are taken from slurm.conf, without changes made with scontrol');
+    await system.run('chown', ['-R', `${account.uid}:${account.gid}`, leasePaths.liveState]);
+    const gate = await installGate(system, term, account);
+    const hasAccountingCache = prepared.nextJobId !== null;
+    if (hasAccountingCache && !hasAccounting) await gate.hideAccounting();
+    lease.keepFor(startTimeoutMs);
+    daemon = startSlurmctld(system, settings, account, keepsRuntimeChanges);
+    const loading = confirmLoadedState(context, daemon, prepared);
+    await (hasAccountingCache ? limitWaitForAccounting(context, gate, loading) : loading);
+    const lostJobs = await reportLostJobs(context, daemon, prepared);
+
+    failure = 'save';
+    const saver = new StateSaver(system, replicas, lease, leasePaths.liveState, prepared);
+    await saver.beginTerm(lostJobs);
+
+    failure = 'host';
+    await gate.announceTerm();
+    forwarders = forwardedSignals.map((name) => system.onSignal(name, () => daemon?.signal(name)));
+    await ensureAccountingCache(system, daemon);
+    const clusterName = slurmValue(slurmLines(conf).flat(), 'ClusterName') ?? '';
+    return await serveUntilEnd({...context, daemon, gate, saver, clusterName, confDigest});
+  } catch (thrown) {
+    return context.stop.aborted
+      ? null
+      : {kind: thrown instanceof DamagedStateError ? 'state' : failure, detail: errorText(thrown)};
+  } finally {
+    for (const remove of forwarders) remove();
+    await daemon?.stop(0);
+    await lease.release();
+    await retireState(system, leasePaths.liveState);
+  }
+}
+
+/**
+ * A database that blocks only writes passes the test before the start. slurmctld then waits for its registration, and
+ * continues from its cache once that connection is reset.
+ */
+async function limitWaitForAccounting(
+  {system, settings}: TermContext,
+  gate: NetworkGate,
+  loading: Promise<void>,
+): Promise<void> {
+  const loaded = new AbortController();
+  const guardAccounting = createAccountingGuard(system, gate.hideAccounting, settings);
+  void repeatUntil(system, loaded.signal)('check the connection to slurmdbd', accountingCheckMs, () =>
+    guardAccounting(true),
+  );
+  await loading.finally(() => loaded.abort());
+}
+
+/**
+ * slurmctld treats a job_state that it cannot open as no state, and exits on one that it cannot read to the end. So if
+ * it responds and continues with the job ID from that file, it has loaded the whole queue. Until then the gate is
+ * closed.
+ */
+async function confirmLoadedState(
+  {system, lease, stop}: TermContext,
+  daemon: Slurmctld,
+  {nextJobId: expected}: PreparedState,
+): Promise<void> {
+  const interrupted = AbortSignal.any([stop, lease.ended, daemon.exited, timeoutSignal(system, startTimeoutMs)]);
+  while (!(await daemon.isListening())) {
+    await pause(system, 50, interrupted);
+    if (interrupted.aborted) break;
+  }
+  let lastError = 'slurmctld does not listen';
+  while (!interrupted.aborted) {
+    const [result] = await Promise.allSettled([daemon.nextJobId()]);
+    if (result.status === 'fulfilled') {
+      if (expected === null || result.value >= expected) return;
+      throw new Error(`slurmctld did not load job_state: its next job ID is ${result.value}, not ${expected}`);
+    }
+    lastError = errorText(result.reason);
+    await pause(system, 200, interrupted);
+  }
+  throw new Error(daemon.exited.aborted ? daemon.exitReason() : `the start did not finish: ${lastError}`);
+}
+
+/**
+ * Without slurmdbd, slurmctld starts only if its state has a cache of the accounting. It writes that cache every five
+ * minutes, when it stops and when it is reconfigured. A new state has none, so a successor could not start during a
+ * database outage.
+ */
+async function ensureAccountingCache(system: System, daemon: Slurmctld): Promise<void> {
+  if ((await unlessMissing(system.files.stat(`${leasePaths.liveState}/last_tres`))) === null) daemon.signal('SIGHUP');
+}
+
+async function reportLostJobs(
+  {system, settings, replicas}: TermContext,
+  daemon: Slurmctld,
+  {source, unsavedJobs}: PreparedState,
+): Promise<readonly Put[]> {
+  if (unsavedJobs.size === 0) return [];
+  // slurmctld writes the header before it locks the queue, so job_state may hold a few jobs more than the header says.
+  const known = await daemon.knownJobIds();
+  const lost = new Map([...unsavedJobs].filter(([id]) => !known.has(id)));
+  const directory = replicas.local.lostJobsDirectory;
+  const report = await keepLostJobs(system, lost, {cause: 'failover', host: settings.host, directory});
+  if (report === null) return [];
+  system.log(`${source.host} accepted jobs that it did not save: ${[...lost.keys()].join(' ')}; see ${directory}`);
+  return [lostJobsPut(source.termId, report)];
+}

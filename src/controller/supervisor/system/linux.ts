@@ -1,0 +1,87 @@
+// The real system: this process on its Linux host.
+
+import {spawn} from 'node:child_process';
+import {randomUUID, subtle} from 'node:crypto';
+import {mkdirSync, renameSync, writeFileSync} from 'node:fs';
+import {mkdir, readdir, readFile, rename, rm, stat, statfs, writeFile} from 'node:fs/promises';
+import {connect} from 'node:net';
+import {uptime} from 'node:os';
+import {dirname} from 'node:path';
+import {createInterface} from 'node:readline';
+import {promisify} from 'node:util';
+import {gunzip, gzip} from 'node:zlib';
+import {execa} from 'execa';
+import {keepHeapSmall} from '../../../base/system/keep-heap-small.ts';
+import {writeDurably} from '../../../base/system/write-durably.ts';
+import {createChangeLogger, errorText} from '../runtime.ts';
+import {createHttpsClient, serveHttps} from './https.ts';
+import type {Daemon, DaemonExit, DaemonOptions, System} from './system.ts';
+
+export const linux: System = {
+  now: () => performance.now(),
+  wallClock: () => Date.now(),
+  uptime,
+  after(ms, action) {
+    const timer = setTimeout(action, ms);
+    return () => clearTimeout(timer);
+  },
+  randomId: () => randomUUID(),
+  files: {mkdir, readdir, readFile, rename, rm, stat, statfs, writeFile, writeDurably},
+  gzip: (bytes) => promisify(gzip)(bytes, {level: 1}),
+  gunzip: (bytes) => promisify(gunzip)(bytes),
+  sha256: async (bytes) => Buffer.from(await subtle.digest('SHA-256', new Uint8Array(bytes))).toString('hex'),
+  httpsClient: createHttpsClient,
+  serveHttps,
+  acceptsConnection,
+  run: (program, args, options = {}) => execa(program, args, options),
+  startDaemon,
+  onSignal(name, listener) {
+    process.on(name, listener);
+    return () => void process.off(name, listener);
+  },
+  log: (message) => void process.stderr.write(`hpcha: ${message}\n`),
+  publishStatus,
+  keepHeapSmall,
+};
+
+function acceptsConnection(host: string, port: number, timeout: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    const socket = connect({host, port, timeout}, () => resolve(true));
+    for (const event of ['connect', 'timeout', 'error']) socket.on(event, () => socket.destroy());
+    socket.on('close', () => resolve(false));
+  });
+}
+
+function startDaemon(program: string, args: readonly string[], {cwd, env, onLogLine}: DaemonOptions): Daemon {
+  const child = spawn(program, args, {
+    cwd,
+    env: {PATH: process.env['PATH'], ...env},
+    stdio: ['ignore', 'inherit', 'pipe'],
+  });
+  createInterface({input: child.stderr}).on('line', (line) => {
+    process.stderr.write(`${line}\n`);
+    onLogLine(line);
+  });
+  const exit = new Promise<DaemonExit>((resolve) => {
+    child.on('error', ({message}) => resolve({code: child.exitCode, signal: child.signalCode, error: message}));
+    child.on('exit', (code, signal) => resolve({code, signal, error: null}));
+  });
+  return {exit, kill: (signal) => void child.kill(signal)};
+}
+
+/** The writes are synchronous because the file is in memory, while the thread pool may be waiting for a busy disk. */
+function publishStatus(path: string, current: () => object): void {
+  mkdirSync(dirname(path), {recursive: true, mode: 0o755});
+  const logFailure = createChangeLogger(linux);
+  const write = (): void => {
+    try {
+      writeFileSync(`${path}.new`, `${JSON.stringify({format: 1, uptime: uptime(), ...current()})}\n`, {mode: 0o644});
+      renameSync(`${path}.new`, path);
+      logFailure(null);
+    } catch (thrown) {
+      logFailure(`cannot publish the status: ${errorText(thrown)}`);
+    }
+  };
+  write();
+  setInterval(write, 500).unref();
+}

@@ -1,0 +1,52 @@
+// The local files that the configuration refers to, such as a Slurm prolog: their paths and their contents.
+
+import {readFile, stat} from 'node:fs/promises';
+import {resolve} from 'node:path';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {unixText} from './file-text.ts';
+import type {ClusterConfig} from './schema.ts';
+
+const slurmKeys = ['prolog', 'epilog', 'job_submit', 'topology'] as const;
+
+/** Resolves local paths from the directory of the configuration file rather than the working directory. */
+export function withLocalPaths(config: ClusterConfig, directory: string): ClusterConfig {
+  const {packages, slurm, web, files} = config;
+  const absolute = (path: string): string => resolve(directory, path);
+  return {
+    ...config,
+    ...(packages?.offline && {packages: {...packages, offline: absolute(packages.offline)}}),
+    ...(files && {files: files.map((rule) => ({...rule, source: absolute(rule.source)}))}),
+    ...(web.nginx_include && {web: {...web, nginx_include: absolute(web.nginx_include)}}),
+    slurm: {
+      ...slurm,
+      ...(slurm.include && {include: slurm.include.map(absolute)}),
+      ...Object.fromEntries(
+        slurmKeys.flatMap((key) => (slurm[key] === undefined ? [] : [[key, absolute(slurm[key])]])),
+      ),
+    },
+  };
+}
+
+/**
+ * The files are read only for planning, so that `status` cannot fail because of them. Line endings are converted to
+ * Unix, or a prolog would not start.
+ */
+export async function readSiteFiles({slurm, web}: ClusterConfig): Promise<NonNullable<Snapshot['siteFiles']>> {
+  const read = async (path: string) => {
+    if ((await stat(path)).size > 1024 * 1024) return {unreadable: '> 1 MiB'};
+    return {
+      text: unixText(await readFile(path)).replace(/(?<=[^\n])$/, '\n'),
+    };
+  };
+  const paths = [...(slurm.include ?? []), ...slurmKeys.map((key) => slurm[key]), web.nginx_include].filter(
+    (path) => path !== undefined,
+  );
+  return Object.fromEntries(
+    await Promise.all(
+      paths.map(async (path) => [
+        path,
+        await read(path).catch((error: NodeJS.ErrnoException) => ({unreadable: error.code ?? error.message})),
+      ]),
+    ),
+  );
+}

@@ -1,0 +1,45 @@
+// Which slurm.conf settings a site may set under `options`, and which ones hpcha-tui manages.
+
+import {sameKey} from '../../base/core/slurm-conf.ts';
+
+/** Settings that high availability or the systemd units depend on. */
+const managedSettings = [
+  ...['ClusterName', 'SlurmctldHost', 'ControlMachine', 'ControlAddr', 'BackupController', 'BackupAddr'],
+  ...['StateSaveLocation', 'SlurmctldTimeout', 'SlurmdTimeout', 'AccountingStorageType', 'AccountingStorageHost'],
+  ...['AccountingStorageBackupHost', 'SlurmctldPidFile', 'SlurmdPidFile', 'SlurmctldLogFile', 'SlurmdLogFile'],
+  ...['Include', 'NodeName', 'NodeAddr', 'PartitionName', 'NodeSet', 'DownNodes'],
+  // A single address for all controllers would have to follow the active slurmctld.
+  'SlurmctldAddr',
+];
+
+/** The probes, the firewall and the file ownership assume these values. */
+export const fixedSlurmSettings = {
+  SlurmUser: 'slurm',
+  AuthType: 'auth/munge',
+  SlurmctldPort: '6817',
+  SlurmdPort: '6818',
+  AccountingStoragePort: '6819',
+} as const;
+
+/** The template overrides Slurm's default for these, unless `options` sets them. */
+export const presetSlurmSettings = [
+  ...['SlurmdSpoolDir', 'ReturnToService', 'MpiDefault', 'ProctrackType', 'TaskPlugin', 'JobAcctGatherType'],
+  ...['SchedulerType', 'SelectType', 'SelectTypeParameters'],
+];
+
+/** With this scheduler parameter, a standby slurmctld that has become active would start no jobs. */
+export function disablesBackupScheduling(value: string): boolean {
+  return /no_backup_scheduling/i.test(value);
+}
+
+export function isSlurmOption(key: string, value = ''): boolean {
+  if (disablesBackupScheduling(value)) return false;
+  return (
+    /^[A-Za-z]\w*$/.test(key) &&
+    ![...managedSettings, ...Object.keys(fixedSlurmSettings)].some((each) => sameKey(each, key))
+  );
+}
+
+export function isAccountingOption(key: string): boolean {
+  return !/^(Dbd|Storage|AuthType$|SlurmUser$|PidFile$|LogFile$|CommunicationParameters$)/i.test(key);
+}

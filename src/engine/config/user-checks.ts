@@ -1,0 +1,26 @@
+// Which user checks a controller with Slurm runs.
+
+import {type UserCheckName, userCheckNames} from '../../base/core/user-checks.ts';
+import {accountingHosts, slurmNodes} from './hosts.ts';
+import type {ClusterConfig, ControllerConfig} from './schema.ts';
+import {homesDirectory, isSharedOnController} from './storage.ts';
+
+export function userChecksOn(config: ClusterConfig, {hostname, services}: ControllerConfig): readonly UserCheckName[] {
+  const hasNodes = slurmNodes(config).length > 0;
+  const applies: Readonly<Record<UserCheckName, boolean>> = {
+    login: true,
+    portal: services.web,
+    slurm: true,
+    errors: true,
+    job: hasNodes,
+    nodes: hasNodes,
+    completion: hasNodes,
+    accounting: accountingHosts(config).length > 0,
+    store: services.glusterfs || isSharedOnController(config, homesDirectory(config), hostname),
+    database: services.mariadb,
+    redis: services.redis,
+    replica: services.redis,
+    network: true,
+  };
+  return userCheckNames.filter((name) => applies[name] && config.health?.skip?.includes(name) !== true);
+}

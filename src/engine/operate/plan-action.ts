@@ -1,0 +1,137 @@
+// Probes the cluster and plans an action. The command line, the console and the Runner, which plans again under the
+// lock, all use this code.
+
+import type {ActionContext} from '../../actions/action.ts';
+import {chooseSnapshotHost} from '../../actions/archive/backup.ts';
+import {knownHosts} from '../../actions/input-validation.ts';
+import {withShellVariableNote} from '../../actions/outdated-file/shell-variables.ts';
+import {plannerOf} from '../../actions/registry.ts';
+import type {ActionInput, ActionRequest} from '../../base/core/action-form.ts';
+import type {PlanResult} from '../../base/core/plan.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
+import {withBundle} from '../bundle/manifest.ts';
+import type {ClusterConfig} from '../config/schema.ts';
+import {readSiteFiles} from '../config/site-files.ts';
+import {type CollectDeps, collect} from '../monitor/collect.ts';
+import {withStalledDatabases} from '../monitor/follow-galera.ts';
+import {pastOperations} from '../runner/audit/past-operations.ts';
+import {pauseUnlessAborted} from '../transport/deadlines.ts';
+import type {Transport} from '../transport/host.ts';
+import {listResticSnapshots} from './list-restic-snapshots.ts';
+import {loadReferencedRun} from './named-run.ts';
+import {shouldProbeAgain} from './probe-again.ts';
+import {readBrickMounts} from './read-brick-mounts.ts';
+import {readDeployed} from './read-deployed.ts';
+import {countJobs, readPower} from './read-power.ts';
+
+export type {ActionRequest} from '../../base/core/action-form.ts';
+
+/** The plan or refusal, and the snapshot that it is based on. */
+export type PlannedAction = {readonly answer: PlanResult; readonly snapshot: Snapshot};
+
+export type PlanActionDeps = {
+  readonly config: ClusterConfig;
+  readonly transport: Transport;
+  /** The state directory with this host's run logs, which an action may refer to. */
+  readonly state: string;
+  /** The variables of the file that the operator's shell overrides. */
+  readonly shellVariables?: readonly string[] | undefined;
+  readonly progress?: CollectDeps['progress'];
+};
+
+/**
+ * A probe that timed out on a busy host keeps running there and is not repeated until it ends, so an immediate retry
+ * would learn nothing.
+ */
+const retryPauseMs = 1_500;
+
+/** The limit for reading the audit log. An unresponsive controller has no entries that the others lack. */
+const auditReadTimeoutMs = 5_000;
+
+/** Probes the cluster and returns the action's plan or refusal. */
+export async function probeAndPlan(
+  request: ActionRequest,
+  deps: PlanActionDeps,
+  signal: AbortSignal,
+): Promise<PlanResult> {
+  return (await probeAndPlanWithSnapshot(request, deps, signal)).answer;
+}
+
+/** Also returns the snapshot. */
+export async function probeAndPlanWithSnapshot(
+  request: ActionRequest,
+  deps: PlanActionDeps,
+  signal: AbortSignal,
+): Promise<PlannedAction> {
+  const startedAt = performance.now();
+  const {transport, state, config} = deps;
+  const controllers = config.nodes.controllers.map(({hostname}) => transport.connection(hostname));
+  // The audit log is read concurrently with the probes, and takes no longer than they do when a controller is down.
+  const auditSignal = AbortSignal.any([signal, AbortSignal.timeout(auditReadTimeoutMs)]);
+  const pastOperationsRead = pastOperations(state, config.cluster.name, controllers, auditSignal);
+  const run = await loadReferencedRun(request.input, state);
+  for (let reads = 1; ; reads += 1) {
+    const snapshot = {
+      ...(await withBundle(await collectWithPower(request, deps, signal), config.packages?.offline)),
+      siteFiles: await readSiteFiles(config),
+    };
+    const past = await pastOperationsRead;
+    const answer = withShellVariableNote(runPlanner(request, snapshot, config, {past, ...run}), deps.shellVariables);
+    const attempt = {isRefusal: answer.kind === 'refusal', reads, elapsedMs: performance.now() - startedAt};
+    if (signal.aborted || !shouldProbeAgain(snapshot, config, attempt)) return {answer, snapshot};
+    await pauseUnlessAborted(retryPauseMs, signal);
+  }
+}
+
+async function collectWithPower(request: ActionRequest, deps: PlanActionDeps, signal: AbortSignal): Promise<Snapshot> {
+  const {input} = request;
+  const {config, transport} = deps;
+  const {needsPowerOf, needsJobCount} = plannerOf(request.action);
+  const snapshot = await collectSnapshot(request, deps, signal);
+  const hosts = needsPowerOf?.({snapshot, config, input}) ?? [];
+  if (hosts.length === 0) return snapshot;
+  const power = await readPower(hosts, deps, signal);
+  const queries = needsJobCount?.({snapshot: {...snapshot, power}, config, input}) ?? [];
+  return {...snapshot, power: {...power, jobs: await countJobs(queries, transport, signal)}};
+}
+
+async function collectSnapshot(
+  request: ActionRequest,
+  {config, transport, progress}: PlanActionDeps,
+  signal: AbortSignal,
+): Promise<Snapshot> {
+  const {needs, needsDeployed, needsBrickMounts, needsResticListing, needsStalledDatabases} = plannerOf(request.action);
+  const deps = {config: withSelectedNodes(config, request), transport, now: () => Date.now()};
+  const probed = await collect(needs, {...deps, progress}, signal);
+  const [deployed, brickMounts] = await Promise.all([
+    needsDeployed && readDeployed(probed, {config, transport}, signal),
+    needsBrickMounts && readBrickMounts(probed, {config, transport}, signal),
+  ]);
+  const collected = {...probed, ...(deployed && {deployed}), ...(brickMounts && {brickMounts})};
+  const snapshot = needsStalledDatabases?.(request.input)
+    ? await withStalledDatabases(collected, deps, signal)
+    : collected;
+  const host = needsResticListing?.(request.input) ? chooseSnapshotHost({snapshot, config}) : undefined;
+  if (typeof host !== 'string') return snapshot;
+  return {...snapshot, resticListing: await listResticSnapshots(transport.connection(host).inspector, signal)};
+}
+
+/** With `setup --nodes`, the other compute nodes are not probed and so appear in no plan. */
+export function withSelectedNodes(config: ClusterConfig, {action, input}: ActionRequest): ClusterConfig {
+  if (action !== 'phases' || input['nodes'] === undefined) return config;
+  const wanted = new Set(knownHosts(config, String(input['nodes']), 'setup'));
+  return {
+    ...config,
+    nodes: {...config.nodes, compute_nodes: config.nodes.compute_nodes.filter(({hostname}) => wanted.has(hostname))},
+  };
+}
+
+function runPlanner(
+  request: ActionRequest,
+  snapshot: Snapshot,
+  config: ClusterConfig,
+  known: Pick<ActionContext<ActionInput>, 'run' | 'runIsOver' | 'past'>,
+): PlanResult {
+  const {input, overrides} = request;
+  return plannerOf(request.action).plan({snapshot, config, input, overrides, ...known});
+}

@@ -1,0 +1,19 @@
+// The Runner's clock. It is injected, so that tests need not wait.
+
+import type {Instant} from '../../base/core/reading.ts';
+import {pauseUnlessAborted} from '../transport/deadlines.ts';
+
+export type Clock = {
+  /** The wall clock, for timestamps. It jumps when it is corrected. */
+  now(): Instant;
+  /** For deadlines and durations. Only differences have a meaning, and they leave out a suspension of the host. */
+  monotonicMs(): number;
+  /** Resolves after the given time, or immediately when the signal aborts. */
+  sleep(ms: number, signal: AbortSignal): Promise<void>;
+};
+
+export const systemClock: Clock = {
+  now: () => Date.now(),
+  monotonicMs: () => performance.now(),
+  sleep: pauseUnlessAborted,
+};

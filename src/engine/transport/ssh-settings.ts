@@ -1,0 +1,202 @@
+// Computes a host's SSH settings from the configuration's ssh section, then ~/.ssh/config, then ssh's defaults.
+
+import {join} from 'node:path';
+import {HpchaError} from '../../base/core/error.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {SshConfig} from '../config/schema.ts';
+import type {SshConfigFile, SshOptions} from './ssh-config-file.ts';
+
+/** The parts of the environment that ssh uses. */
+export type SshEnvironment = {readonly home: string; readonly agent: string | undefined};
+
+export type SshSettings = {
+  /** The host to name in messages. */
+  readonly host: string;
+  readonly address: string;
+  readonly port: number;
+  readonly user: string;
+  readonly identityFiles: readonly {readonly path: string; readonly isExplicit: boolean}[];
+  readonly identitiesOnly: boolean;
+  readonly agent: string | undefined;
+  readonly knownHosts: readonly string[];
+  readonly aliases: readonly string[];
+  readonly hostKey: 'strict' | 'accept-new';
+  /** The jump hosts, nearest first. */
+  readonly jumps: readonly JumpSpec[];
+  /** The command, with its % tokens, that connects to sshd. It is never set together with `jumps`. */
+  readonly proxyCommand: string | undefined;
+  readonly connectTimeoutMs: number;
+};
+
+export type JumpSpec = {readonly host: string; readonly user?: string; readonly port?: number};
+
+/** The schema's defaults. A value equal to its default may not have been set, so it does not override ~/.ssh/config. */
+const defaultUser = 'root';
+const defaultPort = 22;
+/** No host has this name, so it matches only the blocks that apply to every host. */
+const nameWithoutBlock = '_';
+const defaultKeyNames = ['id_ed25519', 'id_ecdsa', 'id_rsa'];
+
+/**
+ * Returns the settings of a controller or compute node. Its `ip_address` identifies the host, so an ssh alias that
+ * points to another address is ignored.
+ */
+export function settingsFor(
+  node: {readonly hostname: string; readonly ip_address: string; readonly ssh: SshConfig},
+  file: SshConfigFile,
+  environment: SshEnvironment,
+): SshSettings {
+  const {options, address} = optionsOfNode(node.hostname, node.ip_address, file);
+  const {ssh} = node;
+  const user = ssh.user === defaultUser ? (first(options, 'user') ?? ssh.user) : ssh.user;
+  const port = ssh.port === defaultPort ? numberOf(first(options, 'port'), ssh.port) : ssh.port;
+  const jump = ssh.jump ?? first(options, 'proxyjump');
+  return completeSettings({
+    host: node.hostname,
+    address,
+    port,
+    user,
+    aliases: [node.hostname],
+    jump,
+    ssh,
+    options,
+    environment,
+  });
+}
+
+/** Returns the settings of a jump host from its spec, its entry in ~/.ssh/config, and the cluster's ssh section. */
+export function settingsForJump(
+  spec: JumpSpec,
+  ssh: SshConfig,
+  file: SshConfigFile,
+  environment: SshEnvironment & {readonly login: string},
+): SshSettings {
+  const options = file.optionsFor(spec.host);
+  return completeSettings({
+    host: spec.host,
+    address: addressOf(spec.host, options),
+    port: spec.port ?? numberOf(first(options, 'port'), defaultPort),
+    user: spec.user ?? first(options, 'user') ?? environment.login,
+    aliases: [spec.host],
+    jump: first(options, 'proxyjump'),
+    ssh,
+    options,
+    environment,
+  });
+}
+
+/** Parses a comma-separated list of `[user@]host[:port]`, allowing `ssh://` and IPv6 brackets. Throws `config`. */
+export function parseJumps(text: string | undefined): readonly JumpSpec[] {
+  if (text === undefined || text.toLowerCase() === 'none') return [];
+  return text.split(',').map((part) => {
+    const match = /^(?:ssh:\/\/)?(?:([^@\s]+)@)?(\[[^\]\s]+\]|[^:@\s[\]]+)(?::(\d{1,5}))?\/?$/.exec(part.trim());
+    const host = match?.[2]?.replace(/^\[|\]$/g, '');
+    if (match === null || host === undefined) {
+      throw new HpchaError({
+        code: 'config',
+        where: 'ssh.jump',
+        what: t('"{given}" is not in the form [user@]host[:port]', {given: part}),
+      });
+    }
+    const [, user, , port] = match;
+    return {host, ...(user === undefined ? {} : {user}), ...(port === undefined ? {} : {port: Number(port)})};
+  });
+}
+
+function optionsOfNode(hostname: string, ip: string, file: SshConfigFile): {options: SshOptions; address: string} {
+  const byAddress = file.optionsFor(ip);
+  const address = addressOf(ip, byAddress);
+  const byName = file.optionsFor(hostname);
+  const named = first(byName, 'hostname');
+  // The entry is for a host of the same name in another cluster, and must not be used.
+  if (named !== undefined && /^[\d.]+$|:/.test(named) && named !== ip) return {options: byAddress, address};
+  // The name also matches `Host *`, which must not override a block for the address.
+  const forAnyHost = file.optionsFor(nameWithoutBlock);
+  const own = Object.entries(byName).filter(([key, values]) => String(values) !== String(forAnyHost[key]));
+  return {options: {...byAddress, ...Object.fromEntries(own)}, address};
+}
+
+function addressOf(name: string, options: SshOptions): string {
+  return first(options, 'hostname')?.replaceAll(/%[h%]/g, (token) => (token === '%h' ? name : '%')) ?? name;
+}
+
+type PartialSettings = {
+  readonly host: string;
+  readonly address: string;
+  readonly port: number;
+  readonly user: string;
+  readonly aliases: readonly string[];
+  readonly jump: string | undefined;
+  readonly ssh: SshConfig;
+  readonly options: SshOptions;
+  readonly environment: SshEnvironment;
+};
+
+function completeSettings(parts: PartialSettings): SshSettings {
+  const {ssh, options, environment, host, address, port, user} = parts;
+  const expand = (path: string): string => expandPath(path, {home: environment.home, host: address, user});
+  const fromFile = options['identityfile'] ?? [];
+  const configuredKeys = (ssh.identity_file === undefined ? fromFile : [ssh.identity_file]).map((path) => ({
+    path: expand(path),
+    isExplicit: true,
+  }));
+  const defaultKeys = defaultKeyNames.map((name) => ({path: join(environment.home, '.ssh', name), isExplicit: false}));
+  const alias = first(options, 'hostkeyalias');
+  const proxyCommand = first(options, 'proxycommand');
+  return {
+    host,
+    address,
+    port,
+    user,
+    identityFiles: configuredKeys.length > 0 ? configuredKeys : defaultKeys,
+    identitiesOnly: first(options, 'identitiesonly')?.toLowerCase() === 'yes',
+    agent: agentOf(first(options, 'identityagent'), environment, expand),
+    knownHosts: knownHostsOf(ssh, options, environment).map(expand),
+    aliases: [...(alias === undefined ? [] : [alias]), ...parts.aliases],
+    hostKey: ssh.host_key,
+    jumps: parseJumps(parts.jump),
+    proxyCommand: parts.jump === undefined && proxyCommand?.toLowerCase() !== 'none' ? proxyCommand : undefined,
+    connectTimeoutMs: ssh.connect_timeout * 1000,
+  };
+}
+
+function knownHostsOf(ssh: SshConfig, options: SshOptions, environment: SshEnvironment): readonly string[] {
+  if (ssh.known_hosts !== undefined) return [ssh.known_hosts];
+  const words = (key: string): readonly string[] =>
+    (options[key] ?? []).flatMap((value) => value.split(/\s+/)).filter((one) => one !== '' && one !== 'none');
+  const own = words('userknownhostsfile');
+  const system = words('globalknownhostsfile');
+  return [
+    ...(own.length > 0
+      ? own
+      : [join(environment.home, '.ssh', 'known_hosts'), join(environment.home, '.ssh', 'known_hosts2')]),
+    ...(system.length > 0 ? system : ['/etc/ssh/ssh_known_hosts', '/etc/ssh/ssh_known_hosts2']),
+  ];
+}
+
+function agentOf(
+  identityAgent: string | undefined,
+  environment: SshEnvironment,
+  expand: (path: string) => string,
+): string | undefined {
+  if (identityAgent === undefined || identityAgent === 'SSH_AUTH_SOCK') return environment.agent;
+  return identityAgent.toLowerCase() === 'none' ? undefined : expand(identityAgent);
+}
+
+function expandPath(
+  path: string,
+  tokens: {readonly home: string; readonly host: string; readonly user: string},
+): string {
+  const {home, host, user} = tokens;
+  const values: Readonly<Record<string, string>> = {'%d': home, '%h': host, '%r': user, '%%': '%'};
+  return path.replace(/^~(?=\/|$)/, home).replace(/%[dhr%]/g, (token) => values[token] ?? token);
+}
+
+function first(options: SshOptions, key: string): string | undefined {
+  return options[key]?.[0];
+}
+
+function numberOf(text: string | undefined, otherwise: number): number {
+  const value = Number(text);
+  return text !== undefined && Number.isInteger(value) && value > 0 && value < 65536 ? value : otherwise;
+}

@@ -1,0 +1,60 @@
+// Sends one alert to a mail server.
+
+import {createTransport} from 'nodemailer';
+import type {Secret} from '../../base/core/secret.ts';
+import type {Alert, Channel, Delivery} from './alert.ts';
+
+export type MailOptions = {
+  /** Replaces the channel's recipients in the envelope. */
+  readonly recipients?: readonly string[] | undefined;
+  /** Shortens the wait for each response of the server. */
+  readonly responseTimeoutMs?: number;
+};
+
+const connectMs = 10_000;
+// RFC 5321, section 4.5.3.2. A client that waits less for the confirmation resends mail that was delivered.
+const greetingMs = 5 * 60_000;
+const confirmationMs = 10 * 60_000;
+
+/** Servers such as Microsoft 365 accept only the authenticated user as the sender. */
+export function defaultSender(user: string | undefined, host: string): string {
+  return user?.includes('@') ? user : `hpcha@${host}`;
+}
+
+/** Rejects if no recipient was accepted. */
+export async function sendMail(
+  {smtp_host: host = '', smtp_port: port = 25, user, from: configuredFrom, to = []}: Channel,
+  password: Secret | undefined,
+  {id, subject, text, sender}: Alert,
+  {recipients, responseTimeoutMs}: MailOptions,
+): Promise<Delivery> {
+  const from = configuredFrom ?? defaultSender(user, sender);
+  const {rejectedErrors = []} = await createTransport({
+    host,
+    port,
+    secure: port === 465,
+    dnsTimeout: connectMs,
+    connectionTimeout: connectMs,
+    greetingTimeout: responseTimeoutMs ?? greetingMs,
+    socketTimeout: responseTimeoutMs ?? confirmationMs,
+    // A password is sent only to a server with a valid certificate. Without a password, TLS is opportunistic, as
+    // between mail servers (RFC 7435).
+    ...(user === undefined
+      ? {opportunisticTLS: true, tls: {rejectUnauthorized: port === 465}}
+      : {requireTLS: true, auth: {user, pass: password?.reveal() ?? ''}}),
+  }).sendMail({
+    from,
+    to,
+    subject,
+    text,
+    messageId: `<${id}@hpcha-tui.invalid>`,
+    headers: {'auto-submitted': 'auto-generated'},
+    ...(recipients && {envelope: {from, to: [...recipients]}}),
+  });
+  if (rejectedErrors.length === 0) return {};
+  const reason = rejectedErrors.map(({recipient, response}) => `${recipient}: ${response}`).join('; ');
+  const deferred = rejectedErrors.flatMap(({recipient, responseCode = 500}) =>
+    recipient !== undefined && responseCode < 500 ? [recipient] : [],
+  );
+  return {refused: {reason, deferred}};
+}

@@ -1,0 +1,208 @@
+// Starts, refreshes and revokes the session of a browser: its tokens, its cookies and its record in Redis.
+
+import {createHash, randomBytes} from 'node:crypto';
+import type {FastifyReply, FastifyRequest} from 'fastify';
+import {csrfStoredHeader} from '../../base/core/web/csrf-storage.ts';
+import type {WebContext} from '../app/web-app.ts';
+import {WebRefusal} from '../app/web-refusal.ts';
+import {type CookieName, cookieAttributes, cookieNames, cookieValues, csrfTokenOf} from '../session/cookies.ts';
+import type {AttemptStore} from './attempts.ts';
+import type {Pam} from './pam/helper-client.ts';
+import type {Passwords} from './passwords.ts';
+import {allRefreshTokens} from './refresh-cookies.ts';
+import {renewalObjection} from './renewal-objection.ts';
+import type {SecondFactorStore} from './second-factor/factor.ts';
+import {decideRefresh, idleMs, type Session, type SessionStore} from './session-store.ts';
+import {accessSeconds, type RefreshToken, type RefreshTokens, type SignToken} from './tokens.ts';
+import type {UnixAccounts} from './unix-accounts.ts';
+import {hasProvider, isPamUser, type ShownUser, shownUser, type User, type UserStore} from './user.ts';
+
+/** The response when a session starts or is refreshed. */
+export type SessionResponse = {
+  readonly user: ShownUser;
+  /** When the access token expires, in ISO 8601. */
+  readonly expiresAt: string;
+  /** The value for the `X-Hpcha-Csrf` header. */
+  readonly csrf: string;
+};
+
+/** Starts a session. Its ID is always new and never taken from the client, which prevents session fixation. */
+export async function beginSession(
+  parts: AuthDeps,
+  user: User,
+  request: FastifyRequest,
+  reply: FastifyReply,
+  isCsrfStored = storesCsrf(request),
+): Promise<SessionResponse> {
+  const now = parts.context.now();
+  const session: Session = {
+    sid: newSid(),
+    userId: user.id,
+    generation: 1,
+    rotatedAt: now,
+    createdAt: now,
+    agent: agentOf(request),
+  };
+  await endPresentedSession(parts, request);
+  await inRedis(() => parts.sessions.write(session));
+  return issueTokens(parts, user, session, reply, isCsrfStored);
+}
+
+export function newSid(): string {
+  return randomBytes(24).toString('base64url');
+}
+
+/** Refreshes the session of the refresh cookie, or revokes it if that cookie was already used. */
+export async function continueSession(
+  parts: AuthDeps,
+  token: RefreshToken,
+  request: FastifyRequest,
+  reply: FastifyReply,
+): Promise<SessionResponse> {
+  // Query the database first. If it is down, nothing has been rotated, and the same token works later.
+  const user = await parts.users.byId(token.userId);
+  if (user === undefined || user.disabled || user.epoch !== token.epoch) {
+    await inRedis(() => parts.sessions.end(token.sid));
+    throw new WebRefusal('refresh-invalid');
+  }
+  const objection = await renewalObjection(parts, user, request.ip);
+  if (objection !== undefined) {
+    parts.context.log('info', 'session-not-renewed', {user: user.name, why: objection});
+    await inRedis(() => parts.sessions.end(token.sid));
+    throw new WebRefusal('refresh-invalid');
+  }
+  const session = await inRedis(() => advance(parts, token, agentOf(request)));
+  if (parts.context.now() - session.createdAt > providerSessionMs(parts, user)) {
+    await inRedis(() => parts.sessions.end(token.sid));
+    throw new WebRefusal('refresh-invalid');
+  }
+  return issueTokens(parts, user, session, reply, storesCsrf(request));
+}
+
+const defaultProviderSessionHours = 8;
+
+/** The portal learns that the provider has withdrawn a person's access only at a sign-in, so it demands one regularly. */
+function providerSessionMs({context}: AuthDeps, user: User): number {
+  const {oidc, saml, pam} = context.settings;
+  // PAM's account check does not notice a password that was changed or locked in the directory.
+  if (pam !== undefined && isPamUser(user)) return pam.session_hours * 3_600_000;
+  if (!hasProvider(user) || (oidc === null && saml === undefined)) return Number.POSITIVE_INFINITY;
+  return (oidc?.sessionHours ?? saml?.session_hours ?? defaultProviderSessionHours) * 3_600_000;
+}
+
+/** Tries at most twice: if a concurrent request rotated the token, the decision is made again. */
+async function advance(parts: AuthDeps, token: RefreshToken, agent: string, again = true): Promise<Session> {
+  const {sessions, context} = parts;
+  const decision = decideRefresh(token, await sessions.read(token.sid), agent, context.now());
+  switch (decision.kind) {
+    case 'over':
+      throw new WebRefusal('refresh-invalid');
+    case 'reused':
+      await sessions.end(token.sid);
+      context.log('warning', 'refresh-reused', {userId: token.userId});
+      throw new WebRefusal('refresh-reused');
+    case 'repeat':
+      return decision.session;
+    case 'rotate':
+      if (decision.from === undefined) await sessions.write(decision.next);
+      else if (!(await sessions.advance(decision.from, decision.next))) {
+        if (!again) throw new WebRefusal('session-store-down', {}, {retryAfterSeconds: 1});
+        return advance(parts, token, agent, false);
+      }
+      return decision.next;
+  }
+}
+
+/** Revokes the sessions whose refresh tokens the browser still holds, if any. */
+async function endPresentedSession(parts: AuthDeps, request: FastifyRequest): Promise<void> {
+  await endSessions(parts, allRefreshTokens(parts.refresh, request));
+}
+
+export async function endSessions(parts: AuthDeps, tokens: readonly RefreshToken[]): Promise<void> {
+  for (const sid of new Set(tokens.map((token) => token.sid))) await inRedis(() => parts.sessions.end(sid));
+}
+
+function storesCsrf(request: FastifyRequest): boolean {
+  return request.headers[csrfStoredHeader] !== undefined;
+}
+
+/** The claims of a user for one session. */
+export function claimsOf(user: User, sid: string): Parameters<AuthDeps['sign']>[0] {
+  const {id: sub, name, unix, role, epoch, mustChange: change} = user;
+  return {sub, name, unix, role, sid, epoch, change};
+}
+
+async function issueTokens(
+  parts: AuthDeps,
+  user: User,
+  session: Session,
+  reply: FastifyReply,
+  isCsrfStored: boolean,
+): Promise<SessionResponse> {
+  const {sid, generation, rotatedAt} = session;
+  const {token, expiresAt} = await parts.sign(claimsOf(user, sid));
+  const issuedAt = Math.floor(rotatedAt / 1000);
+  const refresh = parts.refresh.write({sid, userId: user.id, epoch: user.epoch, generation, issuedAt});
+  const csrf = csrfTokenOf(sid);
+  const idleSeconds = idleMs / 1000;
+  deleteDuplicates(reply);
+  setCookie(reply, 'access', token, accessSeconds);
+  setCookie(reply, 'oldRefresh', refresh, idleSeconds);
+  void reply.setCookie(cookieNames.csrf, csrf, {...cookieAttributes('csrf', idleSeconds), httpOnly: isCsrfStored});
+  setCookie(reply, 'refresh', refresh, idleSeconds);
+  return {user: shownUser(user), expiresAt: new Date(expiresAt).toISOString(), csrf};
+}
+
+function setCookie(reply: FastifyReply, name: CookieName, value: string, seconds: number): void {
+  void reply.setCookie(cookieNames[name], value, cookieAttributes(name, seconds));
+}
+
+/**
+ * A `__Host-` cookie can exist twice only if one of the two is partitioned, which ours never are. The header is written
+ * directly, because `setCookie` keeps only one cookie for each name and path.
+ */
+function deleteDuplicates(reply: FastifyReply): void {
+  for (const name of ['access', 'refresh'] as const) {
+    if (cookieValues(reply.request, name).length > 1)
+      void reply.header('set-cookie', `${cookieNames[name]}=; Max-Age=0; Path=/; Secure; Partitioned`);
+  }
+}
+
+export function clearCookies(reply: FastifyReply): void {
+  deleteDuplicates(reply);
+  for (const name of ['access', 'refresh', 'oldRefresh', 'csrf'] as const) {
+    void reply.clearCookie(cookieNames[name], cookieAttributes(name, 0));
+  }
+}
+
+/** Converts a Redis failure into the refusal `session-store-down` instead of an internal error. */
+export async function inRedis<T>(work: () => Promise<T>): Promise<T> {
+  try {
+    return await work();
+  } catch (cause) {
+    if (cause instanceof WebRefusal) throw cause;
+    throw new WebRefusal('session-store-down', {}, {retryAfterSeconds: 3, cause});
+  }
+}
+
+function agentOf(request: FastifyRequest): string {
+  return createHash('sha256')
+    .update(request.headers['user-agent'] ?? '')
+    .digest('base64url');
+}
+
+/** The dependencies of Auth's routes: stores, token functions and the hash queue. */
+export type AuthDeps = {
+  readonly context: WebContext;
+  readonly users: UserStore;
+  readonly sessions: SessionStore;
+  readonly attempts: AttemptStore;
+  readonly accounts: UnixAccounts;
+  readonly pam: Pam;
+  readonly secondFactors: SecondFactorStore;
+  readonly sign: SignToken;
+  readonly refresh: RefreshTokens;
+  readonly passwords: Passwords;
+  /** A dummy password hash. An unknown name is checked against it, so that it takes as long as a known one. */
+  readonly nobody: string;
+};

@@ -1,0 +1,43 @@
+// Gives a user a one-time password, removes the second factor and revokes the user's sessions.
+
+import {type HpchaError, toHpchaError} from '../../base/core/error.ts';
+import type {Secret} from '../../base/core/secret.ts';
+import type {AttemptStore} from './attempts.ts';
+import type {SecondFactorStore} from './second-factor/factor.ts';
+import type {SessionStore} from './session-store.ts';
+import type {UserStore} from './user.ts';
+
+export type ResetDeps = {
+  readonly users: Pick<UserStore, 'byName' | 'setPassword'>;
+  readonly secondFactors: Pick<SecondFactorStore, 'remove'>;
+  readonly sessions: Pick<SessionStore, 'raiseEpoch'>;
+  readonly attempts: Pick<AttemptStore, 'lift'>;
+  readonly hash: (password: Secret) => Promise<string>;
+};
+
+export type Reset =
+  | {readonly kind: 'unknown'}
+  /** The account was disabled deliberately, and a password reset does not enable it. */
+  | {readonly kind: 'disabled'}
+  /** `redis` is the error that prevented revoking the sessions and unlocking the account immediately, or null. */
+  | {readonly kind: 'reset'; readonly redis: HpchaError | null};
+
+/**
+ * Rejects if the database is down. If only Redis is down, the password is still changed, and existing tokens stay valid
+ * until they expire.
+ */
+export async function resetPassword(parts: ResetDeps, name: string, password: Secret): Promise<Reset> {
+  const user = await parts.users.byName(name);
+  if (user === undefined) return {kind: 'unknown'};
+  if (user.disabled) return {kind: 'disabled'};
+  const epoch = await parts.users.setPassword(user.id, await parts.hash(password), true);
+  // This comes second, so that the old password never works without the second factor.
+  await parts.secondFactors.remove(user.id);
+  try {
+    await parts.sessions.raiseEpoch(user.id, epoch);
+    await parts.attempts.lift(user.name);
+    return {kind: 'reset', redis: null};
+  } catch (thrown) {
+    return {kind: 'reset', redis: toHpchaError(thrown, 'redis')};
+  }
+}

@@ -1,0 +1,53 @@
+// The route for the free resources and the expected wait of the partitions that the caller may use.
+
+import * as z from 'zod';
+import type {WebApp, WebContext} from '../app/web-app.ts';
+import type {AsHelper} from '../helpers/user/as-client.ts';
+import {createTtlCache} from '../metrics/ttl-cache.ts';
+import {callerOf} from '../session/gate.ts';
+import {expectedWait, waitSchema} from './expected-wait.ts';
+import {freeResourcesSchema} from './free-resources.ts';
+import {type Partition, partitionSchema} from './partitions.ts';
+import type {Queue} from './queue.ts';
+
+/** `wait` is null if Slurm hides other users' jobs. */
+const capacitySchema = freeResourcesSchema.extend({isDefault: z.boolean(), wait: waitSchema.nullable()});
+
+/** The partitions of an account rarely change, and asking for them starts a helper process. */
+const ownPartitionsMs = 10 * 60_000;
+
+export function addCapacityRoute(app: WebApp, context: WebContext, ask: AsHelper, queue: Queue): void {
+  const ownPartitions = createTtlCache<readonly Partition[]>({
+    ttlMs: ownPartitionsMs,
+    maxEntries: 2000,
+    now: context.now,
+  });
+  app.get(
+    '/capacity',
+    {
+      onRequest: context.gate.requireUser,
+      schema: {
+        summary: 'Free CPUs and GPUs, and the expected wait, in each partition that you may use',
+        tags: ['jobs'],
+        response: {200: z.array(capacitySchema)},
+      },
+    },
+    async (request) => {
+      const {unix} = callerOf(request).claims;
+      // Other requests may share this response, so it is not aborted with this one.
+      const askHelper = () => ask.client.ask(ask.change(request), {kind: 'partitions'}, z.array(partitionSchema));
+      const [visible, resources, schedules] = await Promise.all([
+        unix === null ? queue.partitions() : ownPartitions(unix, askHelper),
+        queue.freeResources(),
+        queue.hidesJobs().then((isHidden) => (isHidden ? null : queue.schedules())),
+      ]);
+      const nowSeconds = Date.now() / 1000;
+      return visible.map(({name, isDefault, up}) => {
+        // A partition without nodes has no row.
+        const none = {free: 0, total: 0};
+        const free = resources.find((each) => each.name === name) ?? {name, up, cpus: none, gpus: none};
+        return {...free, isDefault, wait: schedules && expectedWait(free, schedules.get(name), nowSeconds)};
+      });
+    },
+  );
+}

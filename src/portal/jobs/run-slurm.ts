@@ -1,0 +1,105 @@
+// Runs a Slurm command as the current process user.
+
+import {spawn} from 'node:child_process';
+import path from 'node:path';
+import {cleanText} from '../../engine/transport/output.ts';
+import {BoundedBytes} from '../../engine/transport/stream-buffers.ts';
+import {UnreadableOutput} from '../../engine/workload/marked-rows.ts';
+import {slurmOutputSettings} from '../../engine/workload/slurm-values.ts';
+import {WebRefusal} from '../app/web-refusal.ts';
+
+export type SlurmCommand = 'sbatch' | 'squeue' | 'sacct' | 'scancel' | 'scontrol' | 'sinfo';
+
+export type SlurmRun = {
+  readonly bin: string;
+  readonly account: {readonly name: string; readonly home: string; readonly shell: string};
+  readonly signal: AbortSignal;
+};
+
+export type SlurmOutput = {
+  readonly code: number;
+  readonly stdout: string;
+  readonly stderr: string;
+  /** Whether the output exceeded the limit. This is possible only with `mayBeCut`. */
+  readonly isCut: boolean;
+};
+
+export type SlurmOptions = {
+  readonly stdin?: Buffer | null;
+  readonly mayBeCut?: boolean;
+  /** Prints array task lists in full, regardless of their length. */
+  readonly allTasks?: boolean;
+};
+
+/** This is enough for 120,000 jobs. */
+const outputLimit = 64 * 1024 * 1024;
+/** A slurmctld failover takes 12 s with the default settings, and the commands wait for it. */
+const deadlineMs = 30_000;
+
+/**
+ * Resolves with any exit code. Rejects with `slurm-down` if the command cannot be run or times out. A timeout of sbatch
+ * is `submit-unknown`, because the job may have been accepted. Oversized output is `slurm-unreadable`, unless
+ * `mayBeCut` is set.
+ */
+export async function runSlurm(
+  run: SlurmRun,
+  command: SlurmCommand,
+  args: readonly string[],
+  {stdin = null, mayBeCut = false, allTasks = false}: SlurmOptions = {},
+): Promise<SlurmOutput> {
+  const child = spawn(path.join(run.bin, command), args, {
+    cwd: '/',
+    env: environmentOf(run, command, allTasks),
+    stdio: ['pipe', 'pipe', 'pipe'],
+    signal: run.signal,
+    timeout: deadlineMs,
+    killSignal: 'SIGKILL',
+  });
+  const out = new BoundedBytes(outputLimit);
+  const errors = new BoundedBytes(64 * 1024);
+  child.stdout.on('data', (chunk: Buffer) => out.add(chunk));
+  child.stderr.on('data', (chunk: Buffer) => errors.add(chunk));
+  // It is not an error if the command exits before it has read all its input.
+  child.stdin.on('error', () => undefined);
+  child.stdin.end(stdin ?? undefined);
+  const code = await new Promise<number>((resolve, reject) => {
+    child.once('error', (cause) => reject(new WebRefusal('slurm-down', {why: cause.message}, {cause})));
+    child.once('close', (status, signal) => {
+      if (status !== null) resolve(status);
+      else if (command === 'sbatch') reject(new WebRefusal('submit-unknown'));
+      else reject(new WebRefusal('slurm-down', {why: `${command} timed out (${signal ?? '?'})`}));
+    });
+  });
+  if (out.truncated && !mayBeCut) throw new WebRefusal('slurm-unreadable', {command});
+  const stderr = cleanText(errors.bytes().toString('utf8')).trim();
+  return {code, stdout: out.bytes().toString('utf8'), stderr, isCut: out.truncated};
+}
+
+/** sbatch passes its environment to the job, so none of the helper's variables may leak into it. */
+export function environmentOf(run: SlurmRun, command: SlurmCommand, allTasks: boolean): NodeJS.ProcessEnv {
+  const {account, bin} = run;
+  return {
+    PATH: bin === '/usr/bin' ? '/usr/local/bin:/usr/bin:/bin' : `${bin}:/usr/local/bin:/usr/bin:/bin`,
+    HOME: account.home,
+    USER: account.name,
+    LOGNAME: account.name,
+    SHELL: account.shell,
+    LANG: 'C.UTF-8',
+    ...(command === 'sbatch' ? {} : {...slurmOutputSettings, ...(allTasks && {SLURM_BITSTR_LEN: '0'})}),
+  };
+}
+
+const unresponsive =
+  /unable to contact slurm|connection refused|socket timed out|connect failure|communication|zero bytes|munge/i;
+
+/** Maps a failed command to a refusal, distinguishing an unresponsive Slurm from a rejected request. */
+export function slurmRefusal(output: SlurmOutput): WebRefusal {
+  const printed = output.stderr.replaceAll(/^(sbatch|squeue|sacct|scancel|scontrol|sinfo): (error: )?/gm, '');
+  const why = printed.slice(0, 500) || `exit code ${output.code}`;
+  return new WebRefusal(unresponsive.test(printed) ? 'slurm-down' : 'job-refused', {why});
+}
+
+/** The parsers are shared with the console, and know no refusals. Any other error is returned unchanged. */
+export function unreadableAsRefusal(thrown: unknown): unknown {
+  return thrown instanceof UnreadableOutput ? new WebRefusal('slurm-unreadable', {command: thrown.command}) : thrown;
+}

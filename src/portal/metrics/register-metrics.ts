@@ -1,0 +1,58 @@
+// The metrics service. It registers the routes for status, history, actions, runs, logs and acknowledgements.
+
+import {HpchaError} from '../../base/core/error.ts';
+import {webServices} from '../../base/core/web/services.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
+import type {HostReader} from '../../engine/transport/host.ts';
+import {publicConfig} from '../../engine/transport/this-controller.ts';
+import type {RegisterService} from '../app/web-app.ts';
+import {callActHelper} from '../helpers/operations/act-protocol.ts';
+import {lookClient} from '../helpers/probes/look-client.ts';
+import {lookSocketPath} from '../helpers/probes/look-protocol.ts';
+import {redisAcknowledgements, serveAcknowledgements} from './acknowledgements.ts';
+import {serveActions} from './action-routes.ts';
+import {type FetchPeerJournal, serveLogsAndConfig} from './logs.ts';
+import type {FetchPeerRun} from './peer-runs.ts';
+import {serveReport} from './report-route.ts';
+import {serveRuns} from './runs.ts';
+import {createSnapshotSource, type SnapshotSource} from './snapshot-source.ts';
+import {serveStatus} from './status-routes.ts';
+
+/** The external dependencies, which tests replace. */
+export type MetricsSources = {
+  readonly config: ClusterConfig;
+  /** Used only for the systemd journal and the audit log. All other data comes from the realtime service. */
+  readonly reader: HostReader;
+  readonly ask: SnapshotSource;
+  readonly act: typeof callActHelper;
+  /** Access to the other controllers. The default is to query their metrics services. */
+  readonly peers?: {readonly journal: FetchPeerJournal; readonly run: FetchPeerRun};
+};
+
+export const registerMetrics: RegisterService = async (app, context) => {
+  const {settings, now} = context;
+  const config = await publicConfig();
+  const own = config.nodes.controllers.find(({hostname}) => hostname === settings.node);
+  const realtime = webServices.find(({name}) => name === 'realtime');
+  if (own === undefined || realtime === undefined) {
+    const what = `${settings.node} is not a controller in the configuration`;
+    throw new HpchaError({code: 'config', where: 'metrics', what});
+  }
+  // The client connects on its first request.
+  const helper = lookClient(own.hostname, own.ip_address, lookSocketPath);
+  app.addHook('onClose', async () => helper.close());
+  const ask = createSnapshotSource(settings.node, realtime.port, now);
+  await registerMetricsWith({config, reader: helper.reader, ask, act: callActHelper})(app, context);
+};
+
+export function registerMetricsWith({config, reader, ask, act, peers}: MetricsSources): RegisterService {
+  return async (app, context) => {
+    context.health.add('realtime', {essential: true, check: async () => void (await ask())});
+    serveStatus(app, context, ask);
+    serveActions(app, context, act);
+    serveReport(app, context, act);
+    serveRuns(app, context, reader, {act, ...(peers === undefined ? {} : {askPeer: peers.run})});
+    serveLogsAndConfig(app, context, config, reader, peers?.journal);
+    serveAcknowledgements(app, context, redisAcknowledgements(context.redis));
+  };
+}

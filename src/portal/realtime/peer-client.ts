@@ -1,0 +1,117 @@
+// Fetches a peer's readings from its realtime service over a keep-alive connection, with limits on time and size.
+
+import {Agent, request} from 'node:http';
+import {HpchaError, isHpchaError} from '../../base/core/error.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {Secret} from '../../base/core/secret.ts';
+import type {HostName} from '../../base/core/service.ts';
+import {t} from '../../base/text/phrases.ts';
+import type {Received} from './fold-updates.ts';
+import {signatureHeaders, signRequest, verifyResponse} from './peer-signatures.ts';
+import {decodeUpdate} from './peer-updates.ts';
+
+export type Peer = {readonly hostname: HostName; readonly address: string};
+
+export type PeerClientDeps = {
+  readonly node: HostName;
+  readonly key: Secret;
+  readonly port: number;
+  readonly now: () => number;
+};
+
+export const readingsPath = '/internal/readings';
+/** A powered-off controller sends no reset, and its peers must notice the outage before an operator does. */
+const timeoutMs = 2_500;
+const maxResponseBytes = 8 * 1024 * 1024;
+
+/** The connection to one peer. It remembers the last revision, so that only changes are transferred. */
+export class PeerClient {
+  readonly peer: Peer;
+  readonly #deps: PeerClientDeps;
+  readonly #agent = new Agent({keepAlive: true, maxSockets: 1, timeout: 30_000});
+  #boot = '';
+  #revision = -1;
+
+  constructor(peer: Peer, deps: PeerClientDeps) {
+    this.peer = peer;
+    this.#deps = deps;
+  }
+
+  close(): void {
+    this.#agent.destroy();
+  }
+
+  /**
+   * Rejects with `unreachable`, `timeout`, `auth` (wrong key or clock skew) or `parse`. After a failure, the next call
+   * fetches everything again.
+   */
+  async ask(signal: AbortSignal): Promise<Received> {
+    const {node, key, now} = this.#deps;
+    const path = `${readingsPath}?boot=${this.#boot}&after=${this.#revision}`;
+    const headers = signRequest(key, node, path, now());
+    const startedAt = performance.now();
+    try {
+      const {body, signature, status} = await this.#get(path, headers, signal);
+      const rttMs = performance.now() - startedAt;
+      if (status !== 200)
+        throw this.#error(status === 401 ? 'auth' : 'command', `HTTP ${status}: ${body.slice(0, 200)}`);
+      verifyResponse(key, headers[signatureHeaders.nonce], body, signature, this.peer.hostname);
+      const update = decodeUpdate(body);
+      if (update === undefined || update.node !== this.peer.hostname)
+        throw this.#error('parse', 'cannot parse its readings; it may run a different version');
+      this.#boot = update.boot;
+      this.#revision = update.revision;
+      return {offer: update, rttMs, at: now()};
+    } catch (thrown) {
+      this.#boot = '';
+      this.#revision = -1;
+      throw isHpchaError(thrown) ? thrown : this.#error('unreachable', String(thrown));
+    }
+  }
+
+  #get(path: string, headers: Record<string, string>, signal: AbortSignal) {
+    const {promise, resolve, reject} = Promise.withResolvers<{body: string; signature: unknown; status: number}>();
+    const late = AbortSignal.timeout(timeoutMs);
+    const requested = request({
+      host: this.peer.address,
+      port: this.#deps.port,
+      path,
+      headers,
+      agent: this.#agent,
+      signal: AbortSignal.any([signal, late]),
+    });
+    const fail = (error: Error): void =>
+      reject(
+        late.aborted
+          ? this.#error(
+              'timeout',
+              t('its realtime service did not respond within {seconds} s', {seconds: timeoutMs / 1000}),
+            )
+          : this.#error('unreachable', t('its realtime service is unreachable: {why}', {why: error.message})),
+      );
+    requested.on('error', fail);
+    requested.on('response', (response) => {
+      const chunks: Buffer[] = [];
+      let length = 0;
+      response.on('data', (chunk: Buffer) => {
+        length += chunk.length;
+        if (length > maxResponseBytes) response.destroy(new Error('the response is too large'));
+        else chunks.push(chunk);
+      });
+      response.on('error', fail);
+      response.on('end', () =>
+        resolve({
+          body: Buffer.concat(chunks).toString('utf8'),
+          signature: response.headers[signatureHeaders.signature],
+          status: response.statusCode ?? 0,
+        }),
+      );
+    });
+    requested.end();
+    return promise;
+  }
+
+  #error(code: HpchaError['code'], what: Text): HpchaError {
+    return new HpchaError({code, where: this.peer.hostname, what});
+  }
+}

@@ -1,8 +1,0 @@
-// The only place that creates a Permit. Code outside the Runner therefore cannot change a host.
-
-import {Permit} from '../core/permit.ts';
-
-/** The capability to execute exactly one confirmed plan. */
-export function makePermit(runId: string, planHash: string): Permit {
-  return new Permit(runId, planHash);
-}

@@ -1,0 +1,160 @@
+// Defines `node`, `upgrade`, `rotate`, `uninstall`, `power` and the commands that are generated from
+// src/base/text/action-forms.ts, with one command per action and one option per field.
+
+import type {Command} from 'commander';
+import type {ActionField, ActionForm, ActionInput, ActionValue} from '../../base/core/action-form.ts';
+import {flagForField} from '../../base/core/action-form.ts';
+import {HpchaError} from '../../base/core/error.ts';
+import {asPhrase, concat, joinTexts, type Text} from '../../base/core/message.ts';
+import {forms} from '../../base/text/action-forms.ts';
+import {t} from '../../base/text/phrases/command-line.ts';
+import {nearestWord} from '../../engine/config/nearest.ts';
+import type {CliIo} from './io.ts';
+import type {Bind, CommandOptions} from './options.ts';
+import type {Invocation} from './run/plan-and-run.ts';
+import {addRunFlags, runFlags} from './run/run-flags.ts';
+
+async function runAction(
+  io: CliIo,
+  options: CommandOptions,
+  action: string,
+  input: ActionInput,
+  output: Pick<Invocation, 'planned'> = {},
+): Promise<number> {
+  const {planAndRun} = await import('./run/plan-and-run.ts');
+  const flags = runFlags(options);
+  return planAndRun(io, {
+    request: {action, input, overrides: flags.overrides},
+    options,
+    flags,
+    rolling: false,
+    ...output,
+  });
+}
+
+async function runUpgrade(io: CliIo, options: CommandOptions): Promise<number> {
+  const {to} = options;
+  const input = {emptyQueue: options['emptyQueue'] === true, ...(typeof to === 'string' && {to})};
+  // The packages of the next release are not known before the run has fetched its lists.
+  if (typeof to === 'string' || options.json || !runFlags(options).dryRun)
+    return runAction(io, options, 'upgrade', input);
+  const {printPendingPackages} = await import('./upgrade-preview.ts');
+  return runAction(io, options, 'upgrade', input, {planned: printPendingPackages});
+}
+
+async function runBackupList(io: CliIo, options: CommandOptions, input: ActionInput): Promise<number> {
+  const confirmed = {...options, yes: true};
+  const flags = runFlags(confirmed);
+  if (options.json || options.verbose || flags.dryRun) return runAction(io, confirmed, 'backup', input);
+  const [{withSession}, {listSnapshots}] = await Promise.all([import('./run/session.ts'), import('./backup-list.ts')]);
+  const request = {action: 'backup', input, overrides: flags.overrides};
+  return withSession(io, options, (session) => listSnapshots(session, {request, options, flags, rolling: false}));
+}
+
+function addLifecycleCommands(program: Command, bind: Bind): void {
+  const node = program.command('node');
+  const commands = [
+    ['add', withAddresses(node.command('add <hosts>')).option('--like <host>')],
+    ['replace', withAddresses(node.command('replace <host>').option('--with <name>'))],
+    ['remove', node.command('remove <hosts>')],
+  ] as const;
+  for (const [verb, command] of commands)
+    bind(addRunFlags(command), async (io, options, [hosts = '']) =>
+      (await import('./node.ts')).runNode(io, options, verb, hosts),
+    );
+  bind(addRunFlags(program.command('upgrade')).option('--to <release>').option('--empty-queue'), runUpgrade);
+  bind(addRunFlags(program.command('rotate <secret>').option('--from-config')), async (io, options, [secret = '']) =>
+    (await import('./rotate.ts')).runRotate(io, options, secret),
+  );
+  bind(
+    addRunFlags(program.command('uninstall [host]').option('--address <ip>').option('--purge')),
+    async (io, options, [host]) => (await import('./uninstall.ts')).runUninstall(io, options, host),
+  );
+}
+
+function addPowerCommands(program: Command, bind: Bind): void {
+  const power = program.command('power');
+  bind(power.command('status [hosts]'), async (io, options, [hosts]) =>
+    (await import('./power-status.ts')).runPowerStatus(io, options, hosts),
+  );
+  const commands = [
+    ['on', power.command('on [hosts]').option('--all')],
+    ['off', power.command('off [hosts]').option('--all').option('--force')],
+  ] as const;
+  for (const [state, command] of commands)
+    bind(addRunFlags(command), async (io, options, [hosts]) =>
+      (await import('./power.ts')).runPower(io, options, state, hosts),
+    );
+}
+
+export function addActionCommands(program: Command, bind: Bind): void {
+  addLifecycleCommands(program, bind);
+  addPowerCommands(program, bind);
+  const generated: readonly ActionForm[] = forms;
+  for (const form of generated) {
+    if (form.command === 'own') continue;
+    const command = addRunFlags(program.command(form.id));
+    for (const field of form.fields) command.option(optionSyntax(field));
+    if (form.id === 'backup') command.argument('[verify|list]');
+    if (form.id === 'restore') command.option('--all');
+    bind(command, async (io, options, [mode]) => {
+      const input = {...inputOf(form, options), ...(mode !== undefined && {mode})};
+      if (mode === 'list') return runBackupList(io, options, input);
+      if (options['all'] !== true) return runAction(io, options, form.id, input);
+      const flags = runFlags(options);
+      const request = {action: 'restore-cluster', input, overrides: flags.overrides};
+      return (await import('./first-contact.ts')).runWithFirstContact(io, {request, options, flags, rolling: false});
+    });
+  }
+}
+
+function optionSyntax(field: ActionField): string {
+  return field.kind === 'flag' ? flagForField(field) : `${flagForField(field)} <${valuePlaceholder(field)}>`;
+}
+
+function valuePlaceholder(field: ActionField): string {
+  const words = {controller: 'host', node: 'node', service: 'service', choice: 'choice', text: 'text', number: 'n'};
+  return field.kind === 'flag' ? '' : words[field.kind];
+}
+
+/** Converts the options to the action's input. Throws a usage error for missing options and invalid values. */
+export function inputOf(form: ActionForm, options: CommandOptions): ActionInput {
+  const isGiven = ({name}: ActionField): boolean => options[name] !== undefined && options[name] !== false;
+  const missing = form.fields
+    .filter((field) => field.required && !isGiven(field))
+    .map((field) => t('{flag} is required: {title}', {flag: flagForField(field), title: asPhrase(field.title)}));
+  if (missing.length > 0) throw usage(form, joinTexts(missing, '; '));
+  return Object.fromEntries(
+    form.fields.filter(isGiven).map((field) => [field.name, parseFieldValue(form, field, options[field.name])]),
+  );
+}
+
+function parseFieldValue(form: ActionForm, field: ActionField, value: unknown): ActionValue {
+  if (field.kind === 'flag') return true;
+  const text = String(value);
+  if (field.kind === 'number') {
+    if (Number.isFinite(Number(text)) && text.trim() !== '') return Number(text);
+    throw usage(form, t('{flag} {value}: expected a number', {flag: flagForField(field), value: text}));
+  }
+  const {choices} = field;
+  if (choices === undefined || choices.includes(text)) return text;
+  const near = nearestWord(text, choices);
+  const what = t('{given}: expected one of {names}', {
+    given: `${flagForField(field)} ${text}`,
+    names: choices.join(', '),
+  });
+  throw usage(form, near === undefined ? what : concat`${what}; ${t('did you mean {word}?', {word: near})}`);
+}
+
+function usage(form: ActionForm, what: Text): HpchaError {
+  return new HpchaError({
+    code: 'usage',
+    where: form.id,
+    what,
+    hint: t('see hpcha-tui {command} --help', {command: form.id}),
+  });
+}
+
+function withAddresses(command: Command): Command {
+  return command.option('--address <ip>').option('--storage-address <ip>').option('--public-address <ip>');
+}
