@@ -4,9 +4,6 @@ import {hasCapability} from '../../base/core/capabilities.ts';
 import {HpchaError} from '../../base/core/error.ts';
 import type {UnitFacts} from '../../base/core/facts/host.ts';
 import type {SlurmConfFacts, SlurmFacts} from '../../base/core/facts/slurm.ts';
-import {isSharedFileSystem} from '../../base/core/file-systems.ts';
-import type {Text} from '../../base/core/message.ts';
-import {concat} from '../../base/core/message.ts';
 import type {ReadCommand} from '../../base/core/read-command.ts';
 import type {HostName} from '../../base/core/service.ts';
 import {isRunning} from '../../base/core/service.ts';
@@ -14,23 +11,19 @@ import {leasePaths} from '../../base/core/slurm-lease.ts';
 import {manualFailover, manualRoles} from '../../base/core/slurm-manual-failover.ts';
 import {t} from '../../base/text/phrases.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
-import type {HostReader, ReadResult} from '../../engine/transport/host.ts';
+import type {HostReader} from '../../engine/transport/host.ts';
 import {canonicalName, withAliases} from '../host-names.ts';
-import {completeStdout} from '../option-files.ts';
-import {pause} from '../pause.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
 import {parseUnitShow} from '../units.ts';
+import {type CommandResults, type Output, optionalOutput, runCommands} from './command-results.ts';
 import {
   mungeKeyDigestCommand,
   olderSlurmConfPath,
-  slurmClockCommand,
-  slurmClusterNameFileCommand,
   slurmConfCommand,
   slurmConfDigestCommand,
   slurmConfPath,
   slurmctldFilesCommand,
   slurmctldLogCommand,
-  slurmHeartbeatCommand,
   slurmKeyDigestCommand,
   slurmLeaseCommand,
   slurmMountsCommand,
@@ -42,14 +35,8 @@ import {
   slurmVersionCommand,
 } from './commands.ts';
 import {expandedSlurmConf, parseSlurmConf} from './conf.ts';
-import {
-  filesystemTypeAt,
-  parseDigest,
-  parseHeartbeat,
-  parsePing,
-  parseUnitDependencies,
-  parseVersion,
-} from './parse.ts';
+import {filesystemTypeAt, parseDigest, parsePing, parseUnitDependencies, parseVersion} from './parse.ts';
+import {noHeartbeat, readHeartbeat} from './read-heartbeat.ts';
 import {parseLeaseStatus} from './read-lease.ts';
 import {readSettingsDigest} from './read-settings-digest.ts';
 
@@ -134,57 +121,6 @@ export const slurmProbe: PerHostProbeDefinition<'slurm'> = {
   },
 };
 
-type Output = Extract<ReadResult, {kind: 'output'}>['output'];
-
-type CommandResults = {
-  /** Returns the parsed output, or null after adding the reason to `problems`. Each part fails independently. */
-  optional<T>(command: ReadCommand, parse: (output: Output) => T): T | null;
-  /** Returns the output, or throws the command's error. */
-  required(command: ReadCommand): Output;
-  readonly problems: readonly Text[];
-};
-
-async function runCommands(
-  reader: HostReader,
-  commands: readonly ReadCommand[],
-  signal: AbortSignal,
-): Promise<CommandResults> {
-  const readResults = await reader.readAll(commands, signal);
-  const problems: Text[] = [];
-  const resultOf = (command: ReadCommand): ReadResult => {
-    const result = readResults[commands.findIndex((each) => each.name === command.name)];
-    if (result === undefined)
-      throw new HpchaError({
-        code: 'bug',
-        where: reader.host,
-        what: t('{command} was not run', {command: command.name}),
-      });
-    return result;
-  };
-  return {
-    problems,
-    required(command) {
-      const result = resultOf(command);
-      if (result.kind === 'error') throw result.error;
-      return result.output;
-    },
-    optional(command, parse) {
-      const result = resultOf(command);
-      if (result.kind === 'error') {
-        problems.push(concat`${command.name}: ${result.error.what}`);
-        return null;
-      }
-      try {
-        return parse(result.output);
-      } catch (thrown) {
-        if (!(thrown instanceof HpchaError)) throw thrown;
-        problems.push(concat`${command.name}: ${thrown.what}`);
-        return null;
-      }
-    },
-  };
-}
-
 function slurmUnitFacts(
   reader: HostReader,
   results: CommandResults,
@@ -199,11 +135,6 @@ function slurmUnitFacts(
     });
   }
   return {slurmctld, slurmdbd, munge};
-}
-
-/** Runs an optional command. Returns an empty string if it fails. */
-async function optionalOutput(reader: HostReader, command: ReadCommand, signal: AbortSignal): Promise<string> {
-  return completeStdout((await reader.readAll([command], signal))[0]) ?? '';
 }
 
 async function readConf(
@@ -268,67 +199,4 @@ function requireDigest(output: Output, where: string): string {
   const digest = parseDigest(output.stdout);
   if (digest === null) throw new HpchaError({code: 'missing', where, what: output.stderr.trim() || 'no digest'});
   return digest;
-}
-
-type HeartbeatFacts = Pick<SlurmFacts, 'heartbeat' | 'heartbeatError' | 'hasState'>;
-
-const noHeartbeat: HeartbeatFacts = {heartbeat: null, heartbeatError: null};
-
-/**
- * slurmctld writes the time and the index separately, and replaces the file by unlink and link (heartbeat.c). So the
- * file is briefly missing or half written, and Gluster prolongs that moment. Both cases occur in the lab and are
- * retried.
- */
-const maxHeartbeatReads = 4;
-const betweenReadsMs = 200;
-
-async function readHeartbeat(
-  reader: HostReader,
-  state: string | null,
-  fstype: string | null,
-  signal: AbortSignal,
-): Promise<HeartbeatFacts> {
-  if (state === null || !state.startsWith('/'))
-    return {heartbeat: null, heartbeatError: 'StateSaveLocation is unknown'};
-  let seen = await readHeartbeatOnce(reader, state, signal);
-  for (let round = 1; round < maxHeartbeatReads && seen.again; round += 1) {
-    await pause(betweenReadsMs, signal);
-    seen = await readHeartbeatOnce(reader, state, signal);
-  }
-  const {heartbeat, heartbeatError} = seen;
-  const isMissing = heartbeat === null && heartbeatError === null;
-  // State on a local filesystem is not the shared state, whatever it contains.
-  const hasState =
-    isMissing &&
-    isSharedFileSystem(fstype) &&
-    (await optionalOutput(reader, slurmClusterNameFileCommand(state), signal)) !== '';
-  return {heartbeat, heartbeatError, ...(hasState && {hasState})};
-}
-
-/** `again` means that the file may be between two writes. A command that hangs or is denied is not retried. */
-async function readHeartbeatOnce(
-  reader: HostReader,
-  state: string,
-  signal: AbortSignal,
-): Promise<HeartbeatFacts & {readonly again: boolean}> {
-  const [file, clock] = await reader.readAll([slurmHeartbeatCommand(state), slurmClockCommand], signal);
-  if (file === undefined || clock === undefined) {
-    throw new HpchaError({code: 'bug', where: reader.host, what: 'readAll returned too few results'});
-  }
-  const failed = (error: Text | null, again: boolean) => ({heartbeat: null, heartbeatError: error, again});
-  if (file.kind === 'error') return failed(file.error.what, false);
-  if (clock.kind === 'error') return failed(clock.error.what, false);
-  if (file.output.exitCode !== 0) {
-    const missing = /No such file|Stale file handle/.test(file.output.stderr);
-    return missing
-      ? failed(null, true)
-      : failed(file.output.stderr.trim() || 'the heartbeat file cannot be read', false);
-  }
-  try {
-    const now = Number(clock.output.stdout.trim());
-    return {heartbeat: parseHeartbeat(file.output.stdout, now, reader.host), heartbeatError: null, again: false};
-  } catch (thrown) {
-    if (!(thrown instanceof HpchaError)) throw thrown;
-    return failed(thrown.what, true);
-  }
 }
