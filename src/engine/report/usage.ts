@@ -1,7 +1,7 @@
 // Sums the lines of sacct by month, account and user. It keeps only the sums, so its memory does not grow with the jobs.
 
+import {cpuSecondsOf, secondsOf, tresValue} from '../../base/core/slurm/values.ts';
 import {UnreadableOutput} from '../workload/marked-rows.ts';
-import {cpuSecondsOf, secondsOf, tresValue} from '../workload/slurm-values.ts';
 
 /** None of these can contain the delimiter. A job's name could. */
 export const usageColumns = [

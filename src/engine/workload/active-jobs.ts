@@ -1,10 +1,10 @@
 // Builds squeue queries and parses their output into jobs and job counts.
 
 import type {Job} from '../../base/core/job.ts';
+import {outputsNamed} from '../../base/core/slurm/output-path.ts';
+import {exitOf, instantOf, phaseOf, secondsOf, textOrNull, timeLimitOf} from '../../base/core/slurm/values.ts';
 import {cleanText} from '../transport/output.ts';
 import {markedRows} from './marked-rows.ts';
-import {outputsNamed} from './output-path.ts';
-import {exitOf, instantOf, phaseOf, secondsOf, textOrNull, timeLimitOf} from './slurm-values.ts';
 
 /**
  * These columns are stable since Slurm 20.02. `squeue --json` is not used, because in Slurm 22.05 it ignores --user and

@@ -1,10 +1,10 @@
 // Builds sacct queries and parses their output into finished jobs.
 
 import type {Job} from '../../base/core/job.ts';
+import {outputsNamed, outputsOfLine} from '../../base/core/slurm/output-path.ts';
+import {exitOf, instantOf, phaseOf, stateOf, textOrNull, timeLimitOf} from '../../base/core/slurm/values.ts';
 import {cleanText} from '../transport/output.ts';
 import {makeMark, readMarkedRows} from './marked-rows.ts';
-import {outputsNamed, outputsOfLine} from './output-path.ts';
-import {exitOf, instantOf, phaseOf, stateOf, textOrNull, timeLimitOf} from './slurm-values.ts';
 
 const columns = [
   'JobID',

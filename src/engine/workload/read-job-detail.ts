@@ -4,6 +4,8 @@ import {HpchaError, toHpchaError} from '../../base/core/error.ts';
 import type {Job} from '../../base/core/job.ts';
 import type {Text} from '../../base/core/message.ts';
 import type {HostName} from '../../base/core/service.ts';
+import {pickJob} from '../../base/core/slurm/pick-job.ts';
+import {bytesOf, cpuSecondsOf, tresValue} from '../../base/core/slurm/values.ts';
 import {expandHostlist} from '../../base/core/slurm-hostlist.ts';
 import {jobToQuery, parseJobId, type SlurmJobId} from '../../base/core/slurm-job.ts';
 import type {JobDetail, JobFile, JobUsage, Part} from '../../base/core/workload.ts';
@@ -11,10 +13,8 @@ import {t} from '../../base/text/phrases.ts';
 import {hostNamed} from '../config/hosts.ts';
 import {lastOutput} from '../transport/errors.ts';
 import {cleanText} from '../transport/output.ts';
-import {pickJob} from './pick-job.ts';
 import {readFinishedJobs, readQueue} from './read-jobs.ts';
 import type {SlurmClient} from './slurm-client.ts';
-import {bytesOf, cpuSecondsOf, tresValue} from './slurm-values.ts';
 
 const maxFileBytes = 64 * 1024;
 /** A node or a mount that hangs must not keep the other parts from being shown. */

@@ -1,10 +1,10 @@
 // Reads the tables of partitions, reservations, QOS and fair share.
 
+import {instantOf} from '../../base/core/slurm/values.ts';
 import type {SlurmTable, TableTopic} from '../../base/core/workload.ts';
 import {cleanText} from '../transport/output.ts';
 import {makeMark, readMarkedRows} from './marked-rows.ts';
 import type {SlurmClient} from './slurm-client.ts';
-import {instantOf} from './slurm-values.ts';
 
 export function readTable(slurm: SlurmClient, topic: TableTopic): Promise<SlurmTable> {
   switch (topic) {

@@ -3,6 +3,7 @@
 import {HpchaError, toHpchaError} from '../../base/core/error.ts';
 import {concat} from '../../base/core/message.ts';
 import type {HostName} from '../../base/core/service.ts';
+import {slurmOutputSettings} from '../../base/core/slurm/values.ts';
 import {t} from '../../base/text/phrases.ts';
 import {slurmProgram} from '../../probes/slurm/commands.ts';
 import {controllersWith} from '../config/hosts.ts';
@@ -10,7 +11,6 @@ import type {ClusterConfig} from '../config/schema.ts';
 import {lastOutput} from '../transport/errors.ts';
 import type {Output, Transport} from '../transport/host.ts';
 import {BoundedBytes} from '../transport/stream-buffers.ts';
-import {slurmOutputSettings} from './slurm-values.ts';
 
 export type WorkloadSource = {
   readonly config: ClusterConfig;

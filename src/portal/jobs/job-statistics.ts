@@ -2,8 +2,8 @@
 
 import * as z from 'zod';
 import type {JobPhase} from '../../base/core/job.ts';
+import {phaseOf} from '../../base/core/slurm/values.ts';
 import {readMarkedRows} from '../../engine/workload/marked-rows.ts';
-import {phaseOf} from '../../engine/workload/slurm-values.ts';
 
 const countsSchema = z.object({waiting: z.number(), running: z.number(), ended: z.number()});
 

@@ -1,9 +1,9 @@
 // Builds the sinfo query for partitions and parses its output.
 
 import * as z from 'zod';
+import {secondsOf} from '../../base/core/slurm/values.ts';
 import {cleanText} from '../../engine/transport/output.ts';
 import {readMarkedRows} from '../../engine/workload/marked-rows.ts';
-import {secondsOf} from '../../engine/workload/slurm-values.ts';
 
 /** A partition as reported by sinfo, for the submit form. */
 export const partitionSchema = z.object({

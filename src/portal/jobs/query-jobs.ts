@@ -1,12 +1,12 @@
 // Queries Slurm for jobs as the current process user, and merges the results of slurmctld and the accounting.
 
 import type {Job} from '../../base/core/job.ts';
+import {pickJob} from '../../base/core/slurm/pick-job.ts';
 import {jobToQuery, parseJobId} from '../../base/core/slurm-job.ts';
 import {type Usage, usageByUser} from '../../base/core/slurm-usage.ts';
 import {activeJobsArgs, isPurgedJob, readActiveJobs} from '../../engine/workload/active-jobs.ts';
 import {type EndedQuery, runSupportedSacct} from '../../engine/workload/ended-jobs.ts';
 import {makeMark, readMarkedRows} from '../../engine/workload/marked-rows.ts';
-import {pickJob} from '../../engine/workload/pick-job.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import type {ActiveAndEnded, CachedEnded, EndedJobs} from './ended-jobs-cache.ts';
 import {readSchedules, type Schedule, scheduleArgs} from './expected-wait.ts';

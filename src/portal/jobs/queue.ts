@@ -2,9 +2,9 @@
 
 import {userInfo} from 'node:os';
 import type {Job} from '../../base/core/job.ts';
+import {pickJob} from '../../base/core/slurm/pick-job.ts';
 import {parseJobId} from '../../base/core/slurm-job.ts';
 import type {Usage} from '../../base/core/slurm-usage.ts';
-import {pickJob} from '../../engine/workload/pick-job.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import type {WebSettings} from '../settings.ts';
 import {CachedEnded} from './ended-jobs-cache.ts';

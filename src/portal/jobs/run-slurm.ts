@@ -2,10 +2,10 @@
 
 import {spawn} from 'node:child_process';
 import path from 'node:path';
+import {slurmOutputSettings} from '../../base/core/slurm/values.ts';
 import {cleanText} from '../../engine/transport/output.ts';
 import {BoundedBytes} from '../../engine/transport/stream-buffers.ts';
 import {UnreadableOutput} from '../../engine/workload/marked-rows.ts';
-import {slurmOutputSettings} from '../../engine/workload/slurm-values.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 
 export type SlurmCommand = 'sbatch' | 'squeue' | 'sacct' | 'scancel' | 'scontrol' | 'sinfo';

@@ -1,6 +1,6 @@
 // Builds the sbatch arguments of a job that is submitted through the portal.
 
-import {type SbatchOptions, scriptOptions} from '../../engine/workload/parse-sbatch.ts';
+import {type SbatchOptions, scriptOptions} from '../../base/core/slurm/parse-sbatch.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {maxScriptBytes, type SubmitOptions} from './job.ts';
 

@@ -1,8 +1,8 @@
 // Builds jobs, nodes and the events that bring them onto the console's pages.
 
 import type {Job} from '../../../src/base/core/job.ts';
+import {phaseOf} from '../../../src/base/core/slurm/values.ts';
 import type {JobDetail, SlurmNode, TableTopic, WorkloadData, WorkloadQuery} from '../../../src/base/core/workload.ts';
-import {phaseOf} from '../../../src/engine/workload/slurm-values.ts';
 import type {ConsoleEvent} from '../../../src/terminal/state/console-event.ts';
 import {startOfTest} from './judgement.ts';
 

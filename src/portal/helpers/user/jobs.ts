@@ -2,8 +2,8 @@
 
 import {setTimeout as sleep} from 'node:timers/promises';
 import type {Job} from '../../../base/core/job.ts';
+import {jobsOf, pickJob} from '../../../base/core/slurm/pick-job.ts';
 import {isHeld, jobToControl, parseJobId, type SlurmJobId, tasksToQuery} from '../../../base/core/slurm-job.ts';
-import {jobsOf, pickJob} from '../../../engine/workload/pick-job.ts';
 import {WebRefusal} from '../../app/web-refusal.ts';
 import {pathOf} from '../../files/path-rules.ts';
 import {CachedEnded} from '../../jobs/ended-jobs-cache.ts';

@@ -1,6 +1,6 @@
 // Parses Slurm's times, durations, states and exit codes.
 
-import type {JobPhase} from '../../base/core/job.ts';
+import type {JobPhase} from '../job.ts';
 
 /** Parses epoch seconds (SLURM_TIME_FORMAT=%s). Returns null for `N/A`, `Unknown` and `None`. */
 export function instantOf(word: string): string | null {

@@ -1,7 +1,7 @@
 // Determines a job's output paths by expanding Slurm's filename patterns the way slurmd does. For older accounting
 // data, the patterns come from the submit line.
 
-import {parseJobId} from '../../base/core/slurm-job.ts';
+import {parseJobId} from '../slurm-job.ts';
 import {type SbatchOptions, sbatchOptions} from './parse-sbatch.ts';
 
 export type NamedJob = {

@@ -1,7 +1,7 @@
 // Selects the rows of squeue or sacct that a job ID stands for.
 
-import type {Job} from '../../base/core/job.ts';
-import {belongsTo, parseJobId, type SlurmJobId} from '../../base/core/slurm-job.ts';
+import type {Job} from '../job.ts';
+import {belongsTo, parseJobId, type SlurmJobId} from '../slurm-job.ts';
 
 /** For a whole array or heterogeneous job, this prefers a pending part, then a running one. */
 export function pickJob(jobs: readonly Job[], requested: SlurmJobId): Job | null {
