@@ -9,6 +9,7 @@ import {exitsZero} from '../../src/actions/command-operations.ts';
 import {allPhases, planSetup} from '../../src/actions/setup.ts';
 import type {Plan} from '../../src/base/core/plan.ts';
 import {planHash} from '../../src/base/core/plan-hash.ts';
+import {readQueue} from '../../src/base/core/slurm/queue.ts';
 import {reviewConfig} from '../../src/engine/config/load.ts';
 import {expandNodeRange} from '../../src/engine/config/node-range.ts';
 import {judge} from '../../src/engine/monitor/judge.ts';
@@ -18,10 +19,9 @@ import type {ExecuteDeps} from '../../src/engine/runner/execute-plan.ts';
 import {executePlan} from '../../src/engine/runner/execute-plan.ts';
 import {openJournal} from '../../src/engine/runner/record/journal.ts';
 import {makeRunDirectory} from '../../src/engine/runner/record/run-directory.ts';
-import {readActiveJobs} from '../../src/engine/workload/active-jobs.ts';
-import {makeMark} from '../../src/engine/workload/marked-rows.ts';
 import {type ListDeps, listJobs} from '../../src/portal/jobs/query-jobs.ts';
 import {bareSnapshot, configOf, planOf} from '../../test/actions/support/cluster.ts';
+import {printing} from '../../test/support/slurm-runner.ts';
 
 type Work = () => unknown;
 
@@ -101,15 +101,11 @@ const stages: Readonly<Record<string, (nodes: number, controllers: number, jobs:
     return () => judge({snapshot, config, history: []});
   },
   'job list': (_nodes, _controllers, jobs) => {
-    const mark = makeMark();
     const row = (id: number) =>
-      `${id}|${id}|kim|physics|normal|normal|PENDING|Priority|1|4|8G||1:00:00|0:00|${1_790_000_000 - (id >> 4)}|N/A|N/A|0|/mnt/glusterfs/kim|slurm-%j.out||(null)|run|\n`.replaceAll(
-        '|',
-        mark,
-      );
+      `${id}|${id}|kim|physics|normal|normal|PENDING|Priority|1|4|8G||1:00:00|0:00|${1_790_000_000 - (id >> 4)}|N/A|N/A|0|/mnt/glusterfs/kim|slurm-%j.out||(null)|run|\n`;
     const text = Array.from({length: jobs}, (_, index) => row(index + 1)).join('');
     const filter = {phase: 'waiting', user: null, partition: null, name: null, days: 1, offset: 0, limit: 50} as const;
-    const active = async () => ({jobs: readActiveJobs(text, mark), isCut: false});
+    const active = () => readQueue(printing(text, '|'), {});
     // Pending jobs are not looked up in accounting.
     return () => listJobs(filter, {active} as unknown as ListDeps);
   },

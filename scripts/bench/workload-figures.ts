@@ -7,12 +7,13 @@ import {join} from 'node:path';
 import {execa} from 'execa';
 import {parseDocument} from 'yaml';
 import {quote} from '../../src/base/core/quoting.ts';
+import {readQueue} from '../../src/base/core/slurm/queue.ts';
+import {slurmEnvironment} from '../../src/base/core/slurm/runner.ts';
 import {usageArgs} from '../../src/engine/report/read-usage.ts';
-import {activeJobsArgs, readActiveJobs} from '../../src/engine/workload/active-jobs.ts';
-import {makeMark} from '../../src/engine/workload/marked-rows.ts';
 import type {Lab} from '../../src/lab/handle.ts';
 import {loadAccountingSql} from '../../test/long/support/accounting-rows.ts';
 import {offerPackages} from '../../test/long/support/offer-packages.ts';
+import {fakeRunner} from '../../test/support/slurm-runner.ts';
 import {runOnHost} from '../run-on-host.ts';
 import {run, sshOptions} from './command-figures.ts';
 import {buildBaseline, keyFigure} from './screen-figures.ts';
@@ -100,13 +101,15 @@ async function jobsPageFigures(lab: Lab): Promise<void> {
   try {
     await ui.see(/fault tolerance: \d/, 180_000);
     const ms = await measureInterleaved(5, {
-      async squeue() {
-        const mark = makeMark();
-        const words = activeJobsArgs(mark, {}).map((word) => quote.shellQuoted(word));
-        const command = `SLURM_TIME_FORMAT=%s SLURM_BITSTR_LEN=64 squeue ${words.join(' ')}`;
-        const {stdout} = await execa('ssh', [...sshOptions(lab.paths.dir), address, command]);
-        return readActiveJobs(stdout, mark);
-      },
+      squeue: () =>
+        readQueue(
+          fakeRunner(async (program, args) => {
+            const settings = Object.entries(slurmEnvironment()).map((setting) => setting.join('='));
+            const command = [...settings, program, ...args.map((word) => quote.shellQuoted(word))].join(' ');
+            return (await execa('ssh', [...sshOptions(lab.paths.dir), address, command])).stdout;
+          }),
+          {},
+        ),
       async open() {
         ui.press('J');
         await ui.see(/of 100 000/, 180_000);

@@ -3,10 +3,10 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {formatSlurmTime} from '../../src/base/core/quantity.ts';
+import {parseUsage} from '../../src/base/core/slurm/job-usage.ts';
 import {secondsOf} from '../../src/base/core/slurm/values.ts';
 import {conditionOf} from '../../src/base/core/workload.ts';
 import {listJobs} from '../../src/base/core/workload-lists.ts';
-import {parseUsage} from '../../src/engine/workload/read-job-detail.ts';
 import {parseReservations} from '../../src/engine/workload/read-tables.ts';
 import {readWorkload} from '../../src/engine/workload/read-workload.ts';
 import {someJobs} from '../state/builders/workload.ts';

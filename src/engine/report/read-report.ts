@@ -4,6 +4,8 @@ import {toHpchaError} from '../../base/core/error.ts';
 import {incidentEndTime} from '../../base/core/incident.ts';
 import type {Text} from '../../base/core/message.ts';
 import type {Instant} from '../../base/core/reading.ts';
+import {readKnownJobIds} from '../../base/core/slurm/queue.ts';
+import {stdoutOf} from '../../base/core/slurm/runner.ts';
 import {t} from '../../base/text/phrases.ts';
 import {defineCommand} from '../../probes/read-kit.ts';
 import {availabilityIn, clusterIncidents} from '../incidents/merge-history.ts';
@@ -16,7 +18,7 @@ import {checkPeriod, type LocalMonth, monthsBetween, type PeriodOptions, periodB
 import {readHistories} from './read-history.ts';
 import {type RunSacct, readUsage, type UsageOptions} from './read-usage.ts';
 import type {DrillResult, Report, Usage} from './report.ts';
-import {type KnownJobs, knownJobsArgs, RunawayJobs} from './runaway-jobs.ts';
+import {type KnownJobs, RunawayJobs} from './runaway-jobs.ts';
 
 /** `state` is the directory with this host's replica of the audit log. */
 export type ReportSource = WorkloadSource & {readonly state: string};
@@ -97,7 +99,7 @@ async function usageOrProblem(
   try {
     return await onAnyController(source, signal, async (slurm) => {
       const runaways = new RunawayJobs(await readKnownJobs(slurm));
-      const sacct: RunSacct = (args, onChunk) => slurm.run('sacct', args, {timeoutMs: monthTimeoutMs, onChunk});
+      const sacct: RunSacct = (args, onChunk) => stdoutOf(slurm, 'sacct', args, {timeoutMs: monthTimeoutMs, onChunk});
       const usage = await readUsage(sacct, months, {...options, runaways});
       return {usage, problems: runaways.problems()};
     });
@@ -113,7 +115,7 @@ async function readKnownJobs(slurm: SlurmClient): Promise<KnownJobs> {
   // With PrivateData=jobs, squeue would hide running jobs that sacct lists.
   if (!slurm.source.maySudo) return {failure: t('it needs root privileges')};
   try {
-    return {squeueOutput: await slurm.run('squeue', knownJobsArgs)};
+    return {ids: await readKnownJobIds(slurm)};
   } catch (thrown) {
     const error = toHpchaError(thrown, slurm.host);
     if (error.code === 'cancelled' || error.code === 'bug') throw error;

@@ -4,14 +4,11 @@
 import {concat, type Text} from '../../base/core/message.ts';
 import {t} from '../../base/text/phrases.ts';
 
-/** Prints the raw ID of every job that slurmctld knows, including those that have just finished. */
-export const knownJobsArgs: readonly string[] = ['--noheader', '--all', '--states=all', '--format=%A'];
-
 /**
  * The queue must be read after the end of the period and before the accounting. Every job of the period that is really
  * still running is then in it.
  */
-export type KnownJobs = {readonly squeueOutput: string} | {readonly failure: Text};
+export type KnownJobs = {readonly ids: ReadonlySet<string>} | {readonly failure: Text};
 
 const maxNamedJobs = 5;
 
@@ -21,7 +18,7 @@ export class RunawayJobs {
   readonly #doubtful = new Set<string>();
 
   constructor(known: KnownJobs) {
-    this.#known = 'squeueOutput' in known ? new Set(known.squeueOutput.match(/\d+/g)) : undefined;
+    this.#known = 'ids' in known ? known.ids : undefined;
     this.#failure = 'failure' in known ? known.failure : undefined;
   }
 

@@ -1,7 +1,7 @@
 // Sums the lines of sacct by month, account and user. It keeps only the sums, so its memory does not grow with the jobs.
 
 import {cpuSecondsOf, secondsOf, tresValue} from '../../base/core/slurm/values.ts';
-import {UnreadableOutput} from '../workload/marked-rows.ts';
+import {unreadableOutput} from '../workload/slurm-client.ts';
 
 /** None of these can contain the delimiter. A job's name could. */
 export const usageColumns = [
@@ -51,7 +51,7 @@ export class MonthUsage {
     // The line of a job includes the CPU time of its steps, which follow it.
     if (line === '' || line.lastIndexOf('.', line.indexOf('|')) >= 0) return;
     const fields = line.split('|');
-    if (fields.length !== usageColumns.length) throw new UnreadableOutput('sacct');
+    if (fields.length !== usageColumns.length) throw unreadableOutput('sacct');
     const [id = '', account = '', user = '', tres = '', eligible, started, ended, suspended = '', cpuTime = '', limit] =
       fields;
     const {from, until} = this.#month;

@@ -4,8 +4,8 @@ import {HpchaError, toHpchaError} from '../../base/core/error.ts';
 import type {Job} from '../../base/core/job.ts';
 import type {Text} from '../../base/core/message.ts';
 import type {HostName} from '../../base/core/service.ts';
-import {pickJob} from '../../base/core/slurm/pick-job.ts';
-import {bytesOf, cpuSecondsOf, tresValue} from '../../base/core/slurm/values.ts';
+import {readJobUsage} from '../../base/core/slurm/job-usage.ts';
+import {findJob, readScript} from '../../base/core/slurm/jobs.ts';
 import {expandHostlist} from '../../base/core/slurm-hostlist.ts';
 import {jobToQuery, parseJobId, type SlurmJobId} from '../../base/core/slurm-job.ts';
 import type {JobDetail, JobFile, JobUsage, Part} from '../../base/core/workload.ts';
@@ -13,7 +13,6 @@ import {t} from '../../base/text/phrases.ts';
 import {hostNamed} from '../config/hosts.ts';
 import {lastOutput} from '../transport/errors.ts';
 import {cleanText} from '../transport/output.ts';
-import {readFinishedJobs, readQueue} from './read-jobs.ts';
 import type {SlurmClient} from './slurm-client.ts';
 
 const maxFileBytes = 64 * 1024;
@@ -24,13 +23,14 @@ const unread = (why: Text): Part<never> => ({isRead: false, why});
 
 /** Rejects with `usage` if Slurm does not know the job. */
 export async function readJobDetail(slurm: SlurmClient, id: string): Promise<JobDetail> {
-  const job = await findJob(slurm, id);
+  const job = await findJob(slurm, requireJobId(id), slurm.source.config.slurm.accounting);
+  if (job === null) throw new HpchaError({code: 'usage', where: 'jobs', what: t('Slurm knows no job {id}', {id})});
   const partOf = <T>(read: Promise<Part<T>>): Promise<Part<T>> =>
     read.catch((thrown: unknown) => unread(toHpchaError(thrown, slurm.host).text));
   const output = partOf(readOutput(slurm, job, job.stdout));
   const [usage, script, stdout, stderr] = await Promise.all([
     partOf(readUsage(slurm, job)),
-    partOf(readScript(slurm, job)),
+    partOf(readScriptStart(slurm, job)),
     output,
     job.stderr === job.stdout ? output : partOf(readOutput(slurm, job, job.stderr)),
   ]);
@@ -43,67 +43,16 @@ function requireJobId(id: string): SlurmJobId {
   throw new HpchaError({code: 'usage', where: 'jobs', what: t('{id} is not a job ID as squeue prints it', {id})});
 }
 
-async function findJob(slurm: SlurmClient, id: string): Promise<Job> {
-  const requested = requireJobId(id);
-  const job = jobToQuery(requested);
-  const found =
-    pickJob(await readQueue(slurm, {job}), requested) ??
-    (slurm.source.config.slurm.accounting ? pickJob(await readFinishedJobs(slurm, {job, days: 1}), requested) : null);
-  if (found !== null) return found;
-  throw new HpchaError({code: 'usage', where: 'jobs', what: t('Slurm knows no job {id}', {id})});
-}
-
-/** sstat reports the running steps, and sacct those that have finished. */
 async function readUsage(slurm: SlurmClient, job: Job): Promise<Part<JobUsage>> {
   if (job.phase === 'waiting') return unread(t('the job has not started'));
-  const common = ['--noheader', '--parsable2', `--jobs=${jobToQuery(requireJobId(job.id))}`];
-  const options = {timeoutMs: partTimeoutMs};
-  const outputs = await Promise.all([
-    slurm.source.config.slurm.accounting
-      ? slurm.run('sacct', [...common, '--format=JobID,TRESUsageInTot,AllocTRES,TotalCPU'], options)
-      : '',
-    job.phase === 'running'
-      ? slurm.run('sstat', [...common, '--allsteps', '--format=JobID,TRESUsageInTot'], options)
-      : '',
-  ]);
-  return {isRead: true, ...parseUsage(outputs.join('\n'))};
+  const hasAccounting = slurm.source.config.slurm.accounting;
+  const options = {hasAccounting, isRunning: job.phase === 'running', timeoutMs: partTimeoutMs};
+  return {isRead: true, ...(await readJobUsage(slurm, jobToQuery(requireJobId(job.id)), options))};
 }
 
-/**
- * Each line has the ID of the job or of a step, and its sampled usage. A line of sacct also has the allocated resources
- * and the exact CPU time, which is 0 until the step has finished.
- */
-export function parseUsage(output: string): JobUsage {
-  const rows = output.split('\n').map((line) => line.split('|'));
-  const steps = rows.filter(([id = '']) => id.includes('.'));
-  const cpuTimes = steps.flatMap(
-    ([, used = '', , exact = '']) => (cpuSecondsOf(exact) || cpuSecondsOf(tresValue(used, 'cpu'))) ?? [],
-  );
-  const peaks = steps.flatMap(([, used = '']) => bytesOf(tresValue(used, 'mem')) ?? []);
-  const allocated = rows.find(([id = '']) => id !== '' && !id.includes('.'))?.[2] ?? '';
-  return {
-    cpuSeconds: cpuTimes.length === 0 ? null : cpuTimes.reduce((sum, seconds) => sum + seconds),
-    memoryBytes: peaks.length === 0 ? null : peaks.reduce((most, bytes) => Math.max(most, bytes)),
-    requestedMemoryBytes: bytesOf(tresValue(allocated, 'mem')),
-    gpus: Number(tresValue(allocated, 'gres/gpu')) || 0,
-  };
-}
-
-/** slurmctld has the script until it purges the job. The accounting has it only with AccountingStoreFlags=job_script. */
-async function readScript(slurm: SlurmClient, job: Job): Promise<Part<JobFile>> {
-  const id = requireJobId(job.id);
-  const options = {timeoutMs: partTimeoutMs};
-  const current = await slurm.attempt('scontrol', ['write', 'batch_script', id.job, '-'], options);
-  const stored =
-    current.exitCode !== 0 || current.stdout === ''
-      ? await slurm.attempt('sacct', ['--batch-script', `--jobs=${id.job}`], options)
-      : current;
-  const start = stored.stdout.search(/^#!/m);
-  if (start < 0)
-    return unread(
-      job.phase === 'ended' ? t('Slurm no longer has the script') : slurm.failure('scontrol', current).what,
-    );
-  const text = stored.stdout.slice(start);
+async function readScriptStart(slurm: SlurmClient, job: Job): Promise<Part<JobFile>> {
+  const text = await readScript(slurm, job, {timeoutMs: partTimeoutMs});
+  if (text === null) return unread(t('Slurm no longer has the script'));
   return {
     isRead: true,
     text: cleanText(text.slice(0, maxFileBytes)),

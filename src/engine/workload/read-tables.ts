@@ -1,17 +1,20 @@
 // Reads the tables of partitions, reservations, QOS and fair share.
 
-import {instantOf} from '../../base/core/slurm/values.ts';
+import {formatSlurmTime} from '../../base/core/quantity.ts';
+import {readPartitions} from '../../base/core/slurm/partitions.ts';
+import {parseRecords, splitRows} from '../../base/core/slurm/rows.ts';
+import {stdoutOf} from '../../base/core/slurm/runner.ts';
+import {type Allocation, instantOf} from '../../base/core/slurm/values.ts';
 import type {SlurmTable, TableTopic} from '../../base/core/workload.ts';
 import {cleanText} from '../transport/output.ts';
-import {makeMark, readMarkedRows} from './marked-rows.ts';
 import type {SlurmClient} from './slurm-client.ts';
 
 export function readTable(slurm: SlurmClient, topic: TableTopic): Promise<SlurmTable> {
   switch (topic) {
     case 'partitions':
-      return readPartitions(slurm);
+      return readPartitionTable(slurm);
     case 'reservations':
-      return slurm.run('scontrol', ['--oneliner', 'show', 'reservation']).then(parseReservations);
+      return stdoutOf(slurm, 'scontrol', ['--oneliner', 'show', 'reservation']).then(parseReservations);
     case 'qos':
       return readDelimited(slurm, 'sacctmgr', ['show', 'qos'], 'format=', qosColumns);
     case 'fairshare':
@@ -30,42 +33,37 @@ async function readDelimited(
   formatOption: string,
   columns: readonly string[],
 ): Promise<SlurmTable> {
-  const output = await slurm.run(program, ['--noheader', '--parsable2', ...args, formatOption + columns.join(',')]);
-  const lines = cleanText(output).split('\n');
-  return {columns, rows: lines.filter((line) => line !== '').map((line) => line.split('|'))};
+  const output = await stdoutOf(slurm, program, [
+    '--noheader',
+    '--parsable2',
+    ...args,
+    formatOption + columns.join(','),
+  ]);
+  return {columns, rows: splitRows(cleanText(output), columns).map(Object.values)};
 }
 
-/** The titles that sinfo prints, by the name of the field. */
-const partitionColumns = {
-  Partition: 'Partition',
-  Available: 'Avail',
-  Time: 'TimeLimit',
-  NodeAIOT: 'Nodes(A/I/O/T)',
-  CPUsState: 'CPUs(A/I/O/T)',
-  NodeList: 'NodeList',
-};
-
-async function readPartitions(slurm: SlurmClient): Promise<SlurmTable> {
-  const mark = makeMark();
-  const fields = Object.keys(partitionColumns).map((field) => `${field}:${mark}`);
-  const output = await slurm.run('sinfo', ['--noheader', '--all', '--summarize', `--Format=${fields.join(',')}`]);
-  const rows = readMarkedRows(output, {mark, columns: fields.length, command: 'sinfo'});
-  return {columns: Object.values(partitionColumns), rows: rows.map((row) => row.map((word) => cleanText(word).trim()))};
+/** The titles and the values are those that sinfo prints. */
+async function readPartitionTable(slurm: SlurmClient): Promise<SlurmTable> {
+  const counts = ({allocated, idle, other, total}: Allocation): string => `${allocated}/${idle}/${other}/${total}`;
+  return {
+    columns: ['Partition', 'Avail', 'TimeLimit', 'Nodes(A/I/O/T)', 'CPUs(A/I/O/T)', 'NodeList'],
+    rows: (await readPartitions(slurm, {all: true})).map((partition) => [
+      partition.isDefault ? `${partition.name}*` : partition.name,
+      partition.state,
+      partition.timeLimitSeconds === null ? 'infinite' : formatSlurmTime(partition.timeLimitSeconds),
+      counts(partition.nodes),
+      counts(partition.cpus),
+      partition.nodeList,
+    ]),
+  };
 }
 
 const reservationColumns = ['ReservationName', 'State', 'StartTime', 'EndTime', 'Nodes', 'Users', 'Accounts', 'Flags'];
 
 /** Without reservations, scontrol prints one sentence instead. Times are converted to ISO 8601. */
 export function parseReservations(output: string): SlurmTable {
-  const rows = cleanText(output)
-    .split('\n')
-    .filter((line) => line.startsWith('ReservationName='))
-    .map((line) =>
-      reservationColumns.map((key) => {
-        const value = new RegExp(`(?:^| )${key}=(.*?)(?= \\w+=|$)`).exec(line)?.[1] ?? '';
-        if (value === '(null)') return '';
-        return key.endsWith('Time') ? (instantOf(value) ?? value) : value;
-      }),
-    );
+  const rows = parseRecords(cleanText(output), reservationColumns).map((record) =>
+    Object.entries(record).map(([key, value]) => (key.endsWith('Time') ? (instantOf(value) ?? value) : value)),
+  );
   return {columns: reservationColumns, rows};
 }

@@ -1,11 +1,13 @@
 // Answers one query of a page or a command for daily work.
 
 import {HpchaError} from '../../base/core/error.ts';
+import {readEndedJobs} from '../../base/core/slurm/accounting.ts';
+import {newestFirst} from '../../base/core/slurm/jobs.ts';
+import {readNodes} from '../../base/core/slurm/nodes.ts';
+import {readQueue} from '../../base/core/slurm/queue.ts';
 import type {WorkloadData, WorkloadQuery} from '../../base/core/workload.ts';
 import {t} from '../../base/text/phrases.ts';
 import {readJobDetail} from './read-job-detail.ts';
-import {readFinishedJobs, readQueue} from './read-jobs.ts';
-import {readNodes} from './read-nodes.ts';
 import {readTable} from './read-tables.ts';
 import {onAnyController, type SlurmClient, type WorkloadSource} from './slurm-client.ts';
 
@@ -35,10 +37,8 @@ async function answer(slurm: SlurmClient, query: WorkloadQuery): Promise<Workloa
   switch (query.kind) {
     case 'jobs': {
       const {days, user = null} = query;
-      return {
-        kind: 'jobs',
-        jobs: await (days === null ? readQueue(slurm, {user}) : readFinishedJobs(slurm, {days, user})),
-      };
+      const jobs = days === null ? (await readQueue(slurm, {user})).jobs : await readEndedJobs(slurm, {days, user});
+      return {kind: 'jobs', jobs: newestFirst(jobs)};
     }
     case 'job':
       return {kind: 'job', detail: await readJobDetail(slurm, query.id)};

@@ -3,7 +3,13 @@
 import {HpchaError, toHpchaError} from '../../base/core/error.ts';
 import {concat} from '../../base/core/message.ts';
 import type {HostName} from '../../base/core/service.ts';
-import {slurmOutputSettings} from '../../base/core/slurm/values.ts';
+import {
+  type SlurmOptions,
+  type SlurmOutput,
+  type SlurmProgram,
+  type SlurmRunner,
+  slurmEnvironment,
+} from '../../base/core/slurm/runner.ts';
 import {t} from '../../base/text/phrases.ts';
 import {slurmProgram} from '../../probes/slurm/commands.ts';
 import {controllersWith} from '../config/hosts.ts';
@@ -19,28 +25,27 @@ export type WorkloadSource = {
   readonly maySudo: boolean;
 };
 
-type SlurmProgram = 'squeue' | 'sinfo' | 'sacct' | 'sacctmgr' | 'sshare' | 'sstat' | 'scontrol';
-type RunOptions = {readonly timeoutMs?: number; readonly onChunk?: (chunk: Buffer) => void};
-
 /** This is enough for 500,000 jobs, and half of the longest string that V8 can hold. */
 const maxOutputBytes = 256 * 1024 * 1024;
 const defaultTimeoutMs = 60_000;
 
-export class SlurmClient {
+export class SlurmClient implements SlurmRunner {
+  readonly installation: string;
   readonly source: WorkloadSource;
   readonly host: HostName;
   readonly signal: AbortSignal;
 
   constructor(source: WorkloadSource, host: HostName, signal: AbortSignal) {
+    this.installation = `${source.config.cluster.name} ${host}`;
     this.source = source;
     this.host = host;
     this.signal = signal;
   }
 
   /** Resolves for the exit codes 0 and 1. stdout is not sanitised, and is empty if `onChunk` receives it. */
-  async attempt(program: SlurmProgram, args: readonly string[], options: RunOptions = {}): Promise<Output> {
+  async attempt(program: SlurmProgram, args: readonly string[], options: SlurmOptions = {}): Promise<Output> {
     const {config, transport, maySudo} = this.source;
-    const settings = Object.entries(slurmOutputSettings).map(([name, value]) => `${name}=${value}`);
+    const settings = Object.entries(slurmEnvironment(options)).map(([name, value]) => `${name}=${value}`);
     const stdout = new BoundedBytes(maxOutputBytes);
     const output = await transport.connection(this.host).readLarge(
       {
@@ -56,7 +61,7 @@ export class SlurmClient {
     // For an unknown user, squeue exits with 0 and lists nothing.
     if (/invalid user/i.test(output.stderr))
       throw new HpchaError({code: 'usage', where: this.host, what: lastOutput(output.stderr)});
-    if (!stdout.truncated) return {...output, stdout: stdout.bytes().toString('utf8')};
+    if (!stdout.truncated) return {...output, stdout: stdout.bytes().toString('utf8'), truncated: false};
     throw new HpchaError({
       code: 'bad-data',
       where: this.host,
@@ -65,18 +70,23 @@ export class SlurmClient {
     });
   }
 
-  /** Resolves to stdout, and rejects unless the exit code is 0. */
-  async run(program: SlurmProgram, args: readonly string[], options: RunOptions = {}): Promise<string> {
-    const output = await this.attempt(program, args, options);
-    if (output.exitCode !== 0) throw this.failure(program, output);
-    return output.stdout;
+  unreadable(program: SlurmProgram): HpchaError {
+    return unreadableOutput(program);
   }
 
-  failure(program: SlurmProgram, {stdout, stderr}: Output): HpchaError {
+  failure(program: SlurmProgram, {stdout, stderr}: SlurmOutput): HpchaError {
     const printed = lastOutput(stderr || stdout);
     const what = printed.startsWith(program) ? printed : concat`${program}: ${printed || t('no output')}`;
     return new HpchaError({code: 'command', where: this.host, what});
   }
+}
+
+export function unreadableOutput(command: SlurmProgram): HpchaError {
+  return new HpchaError({
+    code: 'parse',
+    where: 'slurm',
+    what: t('the output of {command} cannot be parsed', {command}),
+  });
 }
 
 /** These errors would be the same on every controller. */

@@ -7,7 +7,7 @@ import {chmod, chown, lstat, rename, rm, writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import {promisify} from 'node:util';
 import {programText} from '../../assets.ts';
-import {parseJobId} from '../../base/core/slurm-job.ts';
+import {readScript} from '../../base/core/slurm/jobs.ts';
 import {includesRole} from '../../base/core/web/accounts.ts';
 import {offersPages} from '../../base/core/web/app-isolation.ts';
 import {appDirectories} from '../../base/core/web/apps.ts';
@@ -17,7 +17,7 @@ import {cleanText} from '../../engine/transport/output.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import type {AsRequestOf} from '../helpers/user/protocol.ts';
 import {queryOwnJob} from '../jobs/query-jobs.ts';
-import {runSlurm, type SlurmCommand} from '../jobs/run-slurm.ts';
+import {runnerOf} from '../jobs/run-slurm.ts';
 import {isShellScript, scriptOf, slurmOptionsOf} from './form.ts';
 import {maxAppBytes, readTemplates, type SkippedFile, tooLarge} from './read-templates.ts';
 import type {AppUser} from './requests.ts';
@@ -158,13 +158,8 @@ export async function removeTemplate(user: AppUser, id: string): Promise<null> {
  */
 export async function templateOfJob({run}: AppUser, id: string): Promise<Pick<App, 'title' | 'slurm' | 'script'>> {
   const job = await queryOwnJob(run, id);
-  const number = parseJobId(id)?.job ?? id;
-  const scriptBy = async (command: SlurmCommand, ...args: string[]) =>
-    /^#!.*/ms.exec((await runSlurm(run, command, args)).stdout)?.[0];
-  const script =
-    (await scriptBy('scontrol', 'write', 'batch_script', number, '-')) ??
-    (await scriptBy('sacct', '--batch-script', `--jobs=${number}`));
-  if (script === undefined) throw new WebRefusal('script-gone', {id});
+  const script = await readScript(runnerOf(run), job);
+  if (script === null) throw new WebRefusal('script-gone', {id});
   const slurm = {
     partition: job.partition,
     nodes: job.nodes,

@@ -4,6 +4,7 @@ import {access, constants, readdir, readFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import {withKorean} from '../../base/core/json.ts';
 import type {HostName} from '../../base/core/service.ts';
+import {readPartitions} from '../../base/core/slurm/partitions.ts';
 import {compressHostlist, expandHostlist} from '../../base/core/slurm-hostlist.ts';
 import type {Values} from '../../base/core/web/app-script.ts';
 import {appDirectories} from '../../base/core/web/apps.ts';
@@ -14,7 +15,7 @@ import {type Location, openMount} from '../helpers/user/files/walk.ts';
 import {sbatch} from '../helpers/user/jobs.ts';
 import type {AsRequestOf} from '../helpers/user/protocol.ts';
 import type {SubmitOptions} from '../jobs/job.ts';
-import {runSlurm, slurmRefusal} from '../jobs/run-slurm.ts';
+import {runnerOf, runSlurm, slurmRefusal} from '../jobs/run-slurm.ts';
 import {submitArgs} from '../jobs/sbatch-options.ts';
 import {namesOf, ownGroups, readCatalogue, removeTemplate, saveTemplate, templateOfJob} from './catalogue.ts';
 import {scriptOf, slurmOptionsOf, titleOf, valuesOf} from './form.ts';
@@ -170,12 +171,10 @@ async function readNodeInventory({settings, run}: AppUser): Promise<NodeInventor
     const has = new Set((await readFile(join(folder, hash), 'utf8')).split('\n'));
     for (const [host = ''] of alike) nodes.set(host, has);
   }
-  const output = await runSlurm(run, 'sinfo', ['--noheader', '--format=%P %N']);
-  if (output.code !== 0) throw slurmRefusal(output);
-  const rows = [...output.stdout.matchAll(/^([^\s*]+)(\*?) (\S+)/gm)].sort(
-    (a, b) => (b[2] ?? '').length - (a[2] ?? '').length,
-  );
-  return {nodes, partitions: new Map(rows.map(([, name = '', , hosts = '']) => [name, expandHostlist(hosts)]))};
+  const partitions = (await readPartitions(runnerOf(run)))
+    .filter(({nodeList}) => nodeList !== '')
+    .sort((a, b) => Number(b.isDefault) - Number(a.isDefault));
+  return {nodes, partitions: new Map(partitions.map(({name, nodeList}) => [name, expandHostlist(nodeList)]))};
 }
 
 export function imagesOf({nodes}: NodeInventory): readonly string[] {

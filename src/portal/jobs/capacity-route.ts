@@ -6,7 +6,7 @@ import type {AsHelper} from '../helpers/user/as-client.ts';
 import {createTtlCache} from '../metrics/ttl-cache.ts';
 import {callerOf} from '../session/gate.ts';
 import {expectedWait, waitSchema} from './expected-wait.ts';
-import {freeResourcesSchema} from './free-resources.ts';
+import {freeResourcesOf, freeResourcesSchema} from './free-resources.ts';
 import {type Partition, partitionSchema} from './partitions.ts';
 import type {Queue} from './queue.ts';
 
@@ -36,16 +36,14 @@ export function addCapacityRoute(app: WebApp, context: WebContext, ask: AsHelper
       const {unix} = callerOf(request).claims;
       // Other requests may share this response, so it is not aborted with this one.
       const askHelper = () => ask.client.ask(ask.change(request), {kind: 'partitions'}, z.array(partitionSchema));
-      const [visible, resources, schedules] = await Promise.all([
+      const [visible, nodes, schedules] = await Promise.all([
         unix === null ? queue.partitions() : ownPartitions(unix, askHelper),
-        queue.freeResources(),
+        queue.nodes(),
         queue.hidesJobs().then((isHidden) => (isHidden ? null : queue.schedules())),
       ]);
       const nowSeconds = Date.now() / 1000;
       return visible.map(({name, isDefault, up}) => {
-        // A partition without nodes has no row.
-        const none = {free: 0, total: 0};
-        const free = resources.find((each) => each.name === name) ?? {name, up, cpus: none, gpus: none};
+        const free = freeResourcesOf({name, up}, nodes);
         return {...free, isDefault, wait: schedules && expectedWait(free, schedules.get(name), nowSeconds)};
       });
     },

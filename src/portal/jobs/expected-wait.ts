@@ -1,7 +1,8 @@
 // Estimates how long a new job would wait in each partition, from the start and end times that Slurm has planned.
 
 import * as z from 'zod';
-import {markedRows} from '../../engine/workload/marked-rows.ts';
+import {queryRows} from '../../base/core/slurm/rows.ts';
+import type {SlurmRunner} from '../../base/core/slurm/runner.ts';
 import type {FreeResources} from './free-resources.ts';
 
 export const waitSchema = z.object({
@@ -19,24 +20,20 @@ export type Schedule = {jobsAhead: number; isPartial: boolean; lastStart?: numbe
 
 const columns = ['JobArrayID', 'Partition', 'State', 'Reason', 'StartTime', 'EndTime'] as const;
 
-export function scheduleArgs(mark: string): readonly string[] {
-  const format = columns.map((column) => `${column}:${mark}`).join(',');
-  return ['--noheader', '--all', '--states=PENDING,RUNNING', `--Format=${format}`];
-}
-
 /** A job that is held, or waits for a dependency or a limit, delays no other job. `None` precedes the first pass. */
 const competingReasons = new Set(['Priority', 'Resources', 'None']);
 /** Slurm plans with one year for a job without a time limit, so a time this far ahead is no estimate. */
 const horizonSeconds = 180 * 86_400;
 
-/** Returns the schedule of each partition that has jobs. Throws `slurm-unreadable`. */
-export function readSchedules(output: string, mark: string, nowSeconds: number): ReadonlyMap<string, Schedule> {
+/** Returns the schedule of each partition that has jobs. */
+export async function readSchedules(slurm: SlurmRunner, nowSeconds: number): Promise<ReadonlyMap<string, Schedule>> {
+  const args = ['--all', '--states=PENDING,RUNNING'];
+  const {rows} = await queryRows(slurm, {program: 'squeue', args, columns, map: (row) => ({...row})});
   const schedules = new Map<string, Schedule>();
   const timeOf = (word: string): number | undefined =>
     /^[1-9]\d*$/.test(word) && Number(word) < nowSeconds + horizonSeconds ? Number(word) : undefined;
-  for (const row of markedRows(output, {mark, columns: columns.length, command: 'squeue'})) {
-    const [id = '', partitions = '', state, reason = '', start = '', end = ''] = row.map((word) => word.trim());
-    const [startsAt, endsAt] = [timeOf(start), timeOf(end)];
+  for (const {JobArrayID: id, Partition: partitions, State: state, Reason: reason, StartTime, EndTime} of rows) {
+    const [startsAt, endsAt] = [timeOf(StartTime), timeOf(EndTime)];
     // A pending job lists every partition that it was submitted to.
     for (const name of partitions.split(',')) {
       const schedule = schedules.get(name) ?? {jobsAhead: 0, isPartial: false};

@@ -2,8 +2,9 @@
 
 import * as z from 'zod';
 import type {JobPhase} from '../../base/core/job.ts';
+import {queryRows} from '../../base/core/slurm/rows.ts';
+import type {SlurmRunner} from '../../base/core/slurm/runner.ts';
 import {phaseOf} from '../../base/core/slurm/values.ts';
-import {readMarkedRows} from '../../engine/workload/marked-rows.ts';
 
 const countsSchema = z.object({waiting: z.number(), running: z.number(), ended: z.number()});
 
@@ -17,14 +18,6 @@ export const statisticsSchema = z.object({
 });
 export type JobStatistics = z.output<typeof statisticsSchema>;
 
-const countedColumns = ['UserName', 'State', 'NumCPUs'] as const;
-
-/** Builds the squeue arguments. Pending arrays are expanded so that each task is counted. */
-export function statisticsArgs(mark: string): readonly string[] {
-  const format = countedColumns.map((column) => `${column}:${mark}`).join(',');
-  return ['--noheader', '--all', '--states=all', '--array', `--Format=${format}`];
-}
-
 type Counts = Record<JobPhase, number> & {cpus: number};
 
 /** Counts for the cluster and for each user, so that one squeue call serves all callers. */
@@ -36,12 +29,18 @@ export type JobCounts = {
 
 const zeroCounts = (): Counts => ({waiting: 0, running: 0, ended: 0, cpus: 0});
 
-export function countJobs(output: string, mark: string): JobCounts {
+/** Pending arrays are expanded, so that each task is counted. */
+export async function countJobs(slurm: SlurmRunner): Promise<JobCounts> {
+  const {rows} = await queryRows(slurm, {
+    program: 'squeue',
+    args: ['--all', '--states=all', '--array'],
+    columns: ['UserName', 'State', 'NumCPUs'],
+    map: (row) => ({owner: row.UserName, state: row.State, count: row.NumCPUs}),
+  });
   const cluster = zeroCounts();
   const users = new Map<string, Counts>();
   const byState: Record<string, number> = {};
-  for (const row of readMarkedRows(output, {mark, columns: countedColumns.length, command: 'squeue'})) {
-    const [owner = '', state = '', count = ''] = row.map((word) => word.trim());
+  for (const {owner, state, count} of rows) {
     const own = users.get(owner) ?? zeroCounts();
     users.set(owner, own);
     byState[state] = (byState[state] ?? 0) + 1;

@@ -1,15 +1,17 @@
 // Builds the report of one user's own usage. It runs as that user, so it works with Slurm's PrivateData too.
 
-import {toHpchaError} from '../../base/core/error.ts';
+import {HpchaError, toHpchaError} from '../../base/core/error.ts';
 import {translate} from '../../base/core/message.ts';
+import {readKnownJobIds} from '../../base/core/slurm/queue.ts';
+import {stdoutOf} from '../../base/core/slurm/runner.ts';
 import {documentOf} from '../../engine/report/document.ts';
 import {monthsBetween, periodBoundaries} from '../../engine/report/period.ts';
 import {type RunSacct, readUsage} from '../../engine/report/read-usage.ts';
-import {type KnownJobs, knownJobsArgs, RunawayJobs} from '../../engine/report/runaway-jobs.ts';
+import {type KnownJobs, RunawayJobs} from '../../engine/report/runaway-jobs.ts';
 import type {ReportDocument} from '../../engine/report/tables.ts';
 import type {ReportQuery} from '../app/report-query.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
-import {runSlurm, type SlurmRun, slurmRefusal, unreadableAsRefusal} from './run-slurm.ts';
+import {runnerOf, type SlurmRun} from './run-slurm.ts';
 
 export async function readOwnReport(run: SlurmRun, cluster: string, query: ReportQuery): Promise<ReportDocument> {
   const now = new Date();
@@ -20,15 +22,11 @@ export async function readOwnReport(run: SlurmRun, cluster: string, query: Repor
     boundaries,
     boundaries.map((boundary) => Date.parse(boundary) / 1000),
   );
-  const sacct: RunSacct = async (args, onChunk) => {
-    const output = await runSlurm(run, 'sacct', args);
-    if (output.code !== 0) throw slurmRefusal(output);
-    onChunk(Buffer.from(output.stdout));
-  };
+  const sacct: RunSacct = (args, onChunk) => stdoutOf(runnerOf(run), 'sacct', args, {onChunk});
   const user = run.account.name;
   const runaways = new RunawayJobs(await readKnownJobs(run));
   const usage = await readUsage(sacct, months, {user, runaways}).catch((thrown: unknown) => {
-    throw unreadableAsRefusal(thrown);
+    throw thrown instanceof HpchaError && thrown.code === 'parse' ? runnerOf(run).unreadable('sacct') : thrown;
   });
   const report = {
     cluster,
@@ -49,8 +47,7 @@ export async function readOwnReport(run: SlurmRun, cluster: string, query: Repor
 /** The accounting can be read while slurmctld is down. */
 async function readKnownJobs(run: SlurmRun): Promise<KnownJobs> {
   try {
-    const {code, stdout, stderr} = await runSlurm(run, 'squeue', [...knownJobsArgs, `--user=${run.account.name}`]);
-    return code === 0 ? {squeueOutput: stdout} : {failure: stderr.trim()};
+    return {ids: await readKnownJobIds(runnerOf(run), run.account.name)};
   } catch (thrown) {
     if (!(thrown instanceof WebRefusal)) throw thrown;
     return {failure: thrown.message};

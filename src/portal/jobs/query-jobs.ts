@@ -1,50 +1,19 @@
 // Queries Slurm for jobs as the current process user, and merges the results of slurmctld and the accounting.
 
 import type {Job} from '../../base/core/job.ts';
-import {pickJob} from '../../base/core/slurm/pick-job.ts';
-import {jobToQuery, parseJobId} from '../../base/core/slurm-job.ts';
+import {readEndedJobs} from '../../base/core/slurm/accounting.ts';
+import {findJob, newestFirst} from '../../base/core/slurm/jobs.ts';
+import {type QueuedJobs, type QueueQuery, readQueue} from '../../base/core/slurm/queue.ts';
+import {queryRows} from '../../base/core/slurm/rows.ts';
+import {parseJobId} from '../../base/core/slurm-job.ts';
 import {type Usage, usageByUser} from '../../base/core/slurm-usage.ts';
-import {activeJobsArgs, isPurgedJob, readActiveJobs} from '../../engine/workload/active-jobs.ts';
-import {type EndedQuery, runSupportedSacct} from '../../engine/workload/ended-jobs.ts';
-import {makeMark, readMarkedRows} from '../../engine/workload/marked-rows.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import type {ActiveAndEnded, CachedEnded, EndedJobs} from './ended-jobs-cache.ts';
-import {readSchedules, type Schedule, scheduleArgs} from './expected-wait.ts';
-import {type FreeResources, freeResourcesArgs, readFreeResources} from './free-resources.ts';
 import type {JobFilter} from './job.ts';
-import {countJobs, type JobCounts, statisticsArgs} from './job-statistics.ts';
-import {type NodeState, nodeStateArgs, readNodeStates} from './nodes.ts';
-import {type Partition, partitionArgs, readPartitions} from './partitions.ts';
-import {runSlurm, type SlurmRun, slurmRefusal, unreadableAsRefusal} from './run-slurm.ts';
+import {runnerOf, type SlurmRun} from './run-slurm.ts';
 
-/** sacct ignores this range when it is given a job ID. */
-const anyDays = 90;
-
-/** `isCut` means that the output was truncated and the oldest jobs are missing. */
-export type ActiveJobs = {readonly jobs: readonly Job[]; readonly isCut: boolean};
-
-export async function queryActiveJobs(run: SlurmRun, only: Parameters<typeof activeJobsArgs>[1]): Promise<ActiveJobs> {
-  const mark = makeMark();
-  const args = activeJobsArgs(mark, only);
-  const output = await runSlurm(run, 'squeue', args, {mayBeCut: true});
-  const {stdout, isCut} = output;
-  if (output.code === 0) return {jobs: refuseIfUnreadable(() => readActiveJobs(stdout, mark, isCut)), isCut};
-  if (isPurgedJob(output.stderr)) return {jobs: [], isCut: false};
-  throw slurmRefusal(output);
-}
-
-export async function queryEndedJobs(run: SlurmRun, only: EndedQuery): Promise<readonly Job[]> {
-  const {output, parse} = await runSupportedSacct(run.bin, only, (args) => runSlurm(run, 'sacct', args));
-  if (output.code !== 0) throw slurmRefusal(output);
-  return refuseIfUnreadable(parse);
-}
-
-function refuseIfUnreadable<T>(parse: () => T): T {
-  try {
-    return parse();
-  } catch (thrown) {
-    throw unreadableAsRefusal(thrown);
-  }
+export function queryActiveJobs(run: SlurmRun, only: QueueQuery): Promise<QueuedJobs> {
+  return readQueue(runnerOf(run), only);
 }
 
 /**
@@ -54,7 +23,7 @@ async function queryEndedDays(run: SlurmRun, {user, partition, days: wanted}: Jo
   let days = wanted;
   for (;;) {
     try {
-      return {jobs: await queryEndedJobs(run, {user, partition, days}), days};
+      return {jobs: await readEndedJobs(runnerOf(run), {user, partition, days}), days};
     } catch (thrown) {
       if (days === 1 || !(thrown instanceof WebRefusal) || thrown.refusal !== 'slurm-unreadable') throw thrown;
       days = Math.ceil(days / 4);
@@ -62,51 +31,14 @@ async function queryEndedDays(run: SlurmRun, {user, partition, days: wanted}: Jo
   }
 }
 
-export function queryStatistics(run: SlurmRun): Promise<JobCounts> {
-  return queryRows(run, 'squeue', statisticsArgs, countJobs);
-}
-
-export function queryUsage(run: SlurmRun): Promise<readonly Usage[]> {
-  return queryRows(
-    run,
-    'squeue',
-    (mark) => ['--noheader', '--all', '--states=RUNNING', `--Format=UserName:${mark},tres-alloc:${mark}`],
-    (output, mark) =>
-      usageByUser(
-        readMarkedRows(output, {mark, columns: 2, command: 'squeue'}).map(([user = '', tres = '']) => ({
-          user: user.trim(),
-          tres,
-        })),
-      ),
-  );
-}
-
-export function queryPartitions(run: SlurmRun): Promise<readonly Partition[]> {
-  return queryRows(run, 'sinfo', partitionArgs, readPartitions);
-}
-
-export function queryFreeResources(run: SlurmRun): Promise<readonly FreeResources[]> {
-  return queryRows(run, 'sinfo', freeResourcesArgs, readFreeResources);
-}
-
-export function querySchedules(run: SlurmRun): Promise<ReadonlyMap<string, Schedule>> {
-  return queryRows(run, 'squeue', scheduleArgs, (output, mark) => readSchedules(output, mark, Date.now() / 1000));
-}
-
-export function queryNodeStates(run: SlurmRun): Promise<readonly NodeState[]> {
-  return queryRows(run, 'sinfo', nodeStateArgs, readNodeStates);
-}
-
-async function queryRows<T>(
-  run: SlurmRun,
-  command: 'squeue' | 'sinfo',
-  words: (mark: string) => readonly string[],
-  read: (output: string, mark: string) => T,
-): Promise<T> {
-  const mark = makeMark();
-  const output = await runSlurm(run, command, words(mark));
-  if (output.code !== 0) throw slurmRefusal(output);
-  return refuseIfUnreadable(() => read(output.stdout, mark));
+export async function queryUsage(run: SlurmRun): Promise<readonly Usage[]> {
+  const {rows} = await queryRows(runnerOf(run), {
+    program: 'squeue',
+    args: ['--all', '--states=RUNNING'],
+    columns: ['UserName', 'tres-alloc'],
+    map: (row) => ({user: row.UserName, tres: row['tres-alloc']}),
+  });
+  return usageByUser(rows);
 }
 
 export type JobPage = {
@@ -125,7 +57,7 @@ export type ListDeps = {
   readonly run: SlurmRun;
   readonly kept: CachedEnded;
   /** Supplies the active jobs for the filter's user and partition. The default is to run squeue. */
-  readonly active?: () => Promise<ActiveJobs>;
+  readonly active?: () => Promise<QueuedJobs>;
 };
 
 /** Returns one page of jobs, newest first. For a job known to both sources, slurmctld's data wins. */
@@ -144,14 +76,7 @@ export async function listJobs(filter: JobFilter, given: ListDeps): Promise<JobP
   const onlyEnded = new Set(ended?.jobs.map((job) => job.id));
   for (const job of active) onlyEnded.delete(job.id);
   const others = (ended?.jobs ?? []).filter((job) => onlyEnded.has(job.id));
-  const all = [...active, ...others].filter((job) => matchesFilter(job, filter));
-  all.sort((a, b) =>
-    a.submittedAt === b.submittedAt
-      ? Number(b.id) - Number(a.id) || compareIds(b.id, a.id)
-      : (a.submittedAt ?? '') < (b.submittedAt ?? '')
-        ? 1
-        : -1,
-  );
+  const all = newestFirst([...active, ...others].filter((job) => matchesFilter(job, filter)));
   return {
     jobs: all.slice(filter.offset, filter.offset + filter.limit),
     total: all.length,
@@ -193,17 +118,10 @@ function matchesFilter(job: Job, filter: JobFilter): boolean {
   return filter.name === null || job.name.toLowerCase().includes(filter.name.toLowerCase());
 }
 
-/** The collator is shared, because `localeCompare` with options creates one for every comparison. */
-const compareIds = new Intl.Collator('en', {numeric: true}).compare;
-
 /** Finds a job by any form of its ID, or throws `job-unknown`. */
 export async function queryJob(run: SlurmRun, id: string): Promise<Job> {
   const requested = parseJobId(id);
-  if (requested === null) throw new WebRefusal('job-unknown', {id});
-  const job = jobToQuery(requested);
-  const found =
-    pickJob((await queryActiveJobs(run, {job})).jobs, requested) ??
-    pickJob(await queryEndedJobs(run, {job, days: anyDays}), requested);
+  const found = requested && (await findJob(runnerOf(run), requested));
   if (found === null) throw new WebRefusal('job-unknown', {id});
   return found;
 }

@@ -2,32 +2,24 @@
 
 import {userInfo} from 'node:os';
 import type {Job} from '../../base/core/job.ts';
+import {readNodes} from '../../base/core/slurm/nodes.ts';
+import {readPartitions} from '../../base/core/slurm/partitions.ts';
 import {pickJob} from '../../base/core/slurm/pick-job.ts';
+import type {QueuedJobs} from '../../base/core/slurm/queue.ts';
+import type {SlurmRunner} from '../../base/core/slurm/runner.ts';
+import {readSetting} from '../../base/core/slurm/settings.ts';
 import {parseJobId} from '../../base/core/slurm-job.ts';
 import type {Usage} from '../../base/core/slurm-usage.ts';
+import type {SlurmNode} from '../../base/core/workload.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import type {WebSettings} from '../settings.ts';
 import {CachedEnded} from './ended-jobs-cache.ts';
-import type {Schedule} from './expected-wait.ts';
-import type {FreeResources} from './free-resources.ts';
+import {readSchedules, type Schedule} from './expected-wait.ts';
 import type {JobFilter} from './job.ts';
-import {type JobCounts, type JobStatistics, statisticsOf} from './job-statistics.ts';
-import type {NodeState} from './nodes.ts';
+import {countJobs, type JobCounts, type JobStatistics, statisticsOf} from './job-statistics.ts';
 import type {Partition} from './partitions.ts';
-import {
-  type ActiveJobs,
-  type JobPage,
-  listJobs,
-  queryActiveJobs,
-  queryFreeResources,
-  queryJob,
-  queryNodeStates,
-  queryPartitions,
-  querySchedules,
-  queryStatistics,
-  queryUsage,
-} from './query-jobs.ts';
-import {runSlurm, type SlurmRun, slurmRefusal} from './run-slurm.ts';
+import {type JobPage, listJobs, queryActiveJobs, queryJob, queryUsage} from './query-jobs.ts';
+import {runnerOf, type SlurmRun} from './run-slurm.ts';
 import {SharedRead} from './shared-read.ts';
 
 /** Above this many jobs each user is queried separately, so that slurmctld sends only that user's jobs. */
@@ -53,10 +45,10 @@ export class Queue {
   readonly #options: QueueOptions;
   readonly #endedCache: CachedEnded;
   /** Keyed by user. The empty string stands for all users. */
-  readonly #reads = new Map<string, SharedRead<ActiveJobs>>();
+  readonly #reads = new Map<string, SharedRead<QueuedJobs>>();
   readonly #counts: SharedRead<JobCounts>;
   readonly #partitions: SharedRead<readonly Partition[]>;
-  readonly #freeResources: SharedRead<readonly FreeResources[]>;
+  readonly #nodes: SharedRead<readonly SlurmNode[]>;
   readonly #schedules: SharedRead<ReadonlyMap<string, Schedule>>;
   readonly #privacy: SharedRead<boolean>;
   #manyUntil = Number.NEGATIVE_INFINITY;
@@ -65,13 +57,13 @@ export class Queue {
   constructor(options: QueueOptions) {
     this.#options = options;
     this.#endedCache = new CachedEnded(options.now, cachedLimits);
-    const shared = <T>(freshMs: number, read: (run: SlurmRun) => Promise<T>): SharedRead<T> =>
-      new SharedRead({read: async () => read(this.#run()), now: options.now, freshMs, usableMs: 2 * freshMs});
-    this.#counts = shared(5000, queryStatistics);
-    this.#partitions = shared(5000, queryPartitions);
-    this.#freeResources = shared(10_000, queryFreeResources);
-    this.#schedules = shared(10_000, querySchedules);
-    this.#privacy = shared(privacyMs, queryPrivateData);
+    const shared = <T>(freshMs: number, read: (slurm: SlurmRunner) => Promise<T>): SharedRead<T> =>
+      new SharedRead({read: async () => read(runnerOf(this.#run())), now: options.now, freshMs, usableMs: 2 * freshMs});
+    this.#counts = shared(5000, countJobs);
+    this.#partitions = shared(5000, readPartitions);
+    this.#nodes = shared(5000, readNodes);
+    this.#schedules = shared(10_000, (slurm) => readSchedules(slurm, Date.now() / 1000));
+    this.#privacy = shared(privacyMs, async (slurm) => (await readSetting(slurm, 'PrivateData')) !== 'none');
   }
 
   /** Invalidates cached results after a user has submitted or changed a job. */
@@ -89,7 +81,7 @@ export class Queue {
   /** `fresh` bypasses the cache. Rejects with `slurm-off`, `slurm-down` or `slurm-unreadable`. */
   async list(filter: JobFilter, fresh: boolean): Promise<JobPage> {
     const {partition} = filter;
-    const active = async (): Promise<ActiveJobs> => {
+    const active = async (): Promise<QueuedJobs> => {
       const seen = await this.#activeOf(filter.user, fresh);
       if (partition === null) return seen;
       // A job submitted to several partitions lists all of them (squeue(1)).
@@ -114,17 +106,13 @@ export class Queue {
     return queryUsage(this.#run());
   }
 
-  nodes(): Promise<readonly NodeState[]> {
-    return queryNodeStates(this.#run());
+  /** Includes the nodes of hidden and restricted partitions. `fresh` bypasses the cache. */
+  nodes(fresh = false): Promise<readonly SlurmNode[]> {
+    return this.#nodes.ask(fresh ? this.#options.now() : this.#changedAt);
   }
 
   partitions(): Promise<readonly Partition[]> {
     return this.#partitions.ask();
-  }
-
-  /** Includes hidden and restricted partitions. */
-  freeResources(): Promise<readonly FreeResources[]> {
-    return this.#freeResources.ask();
   }
 
   /** This is incomplete if Slurm hides jobs. */
@@ -144,7 +132,7 @@ export class Queue {
     return this.#options.now() < this.#manyUntil;
   }
 
-  async #activeOf(user: string | null, fresh: boolean): Promise<ActiveJobs> {
+  async #activeOf(user: string | null, fresh: boolean): Promise<QueuedJobs> {
     const notBefore = fresh ? this.#options.now() : this.#changedAt;
     if (user !== null && this.#areMany()) return this.#readFor(user).ask(notBefore);
     const all = await this.#readFor('').ask(notBefore);
@@ -153,7 +141,7 @@ export class Queue {
     return all.isCut ? this.#readFor(user).ask(notBefore) : {...all, jobs: all.jobs.filter((job) => job.user === user)};
   }
 
-  #readFor(user: string): SharedRead<ActiveJobs> {
+  #readFor(user: string): SharedRead<QueuedJobs> {
     const known = this.#reads.get(user);
     if (known !== undefined) return known;
     const {now} = this.#options;
@@ -164,15 +152,4 @@ export class Queue {
     if (this.#reads.size > maxCachedUsers && oldest !== undefined) this.#reads.delete(oldest);
     return made;
   }
-}
-
-/**
- * Checks whether `scontrol show config` reports any PrivateData. The exit code alone is no failure: it is that of a final
- * ping, which with the lease goes only to the first controller, even if another one is active.
- */
-async function queryPrivateData(run: SlurmRun): Promise<boolean> {
-  const output = await runSlurm(run, 'scontrol', ['show', 'config']);
-  const printed = /^PrivateData\s*=\s*(\S+)/m.exec(output.stdout)?.[1];
-  if (printed !== undefined) return printed !== 'none';
-  throw output.code === 0 ? new WebRefusal('slurm-unreadable', {command: 'scontrol'}) : slurmRefusal(output);
 }

@@ -17,7 +17,6 @@ import {callerOf} from '../session/gate.ts';
 import {addCapacityRoute} from './capacity-route.ts';
 import {jobIdSchema, limitSchema, maxDays, maxScriptBytes} from './job.ts';
 import {statisticsSchema} from './job-statistics.ts';
-import {nodeStateSchema} from './nodes.ts';
 import {partitionSchema} from './partitions.ts';
 import {Queue} from './queue.ts';
 import {addSubmitRoute} from './submit-route.ts';
@@ -69,6 +68,8 @@ const pageSchema = z.object({
   days: z.number(),
 });
 
+const nodeStateSchema = z.object({name: z.string(), state: z.string(), reason: z.string().nullable()});
+
 /** Bypasses the cache, for clients that reload because something has changed. */
 const fresh = z.stringbool().default(false);
 
@@ -112,7 +113,7 @@ function addListRoutes(app: WebApp, context: WebContext, {ask, queue}: Sources):
       onRequest: context.gate.requireRole('operator'),
       schema: {summary: 'The state of each compute node', tags: ['jobs'], response: {200: z.array(nodeStateSchema)}},
     },
-    async () => [...(await queue.nodes())],
+    async () => [...(await queue.nodes(true))],
   );
   app.get(
     '/partitions',

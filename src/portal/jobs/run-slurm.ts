@@ -2,13 +2,12 @@
 
 import {spawn} from 'node:child_process';
 import path from 'node:path';
-import {slurmOutputSettings} from '../../base/core/slurm/values.ts';
+import {type SlurmProgram, type SlurmRunner, slurmEnvironment} from '../../base/core/slurm/runner.ts';
 import {cleanText} from '../../engine/transport/output.ts';
 import {BoundedBytes} from '../../engine/transport/stream-buffers.ts';
-import {UnreadableOutput} from '../../engine/workload/marked-rows.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 
-export type SlurmCommand = 'sbatch' | 'squeue' | 'sacct' | 'scancel' | 'scontrol' | 'sinfo';
+export type SlurmCommand = SlurmProgram | 'sbatch' | 'scancel';
 
 export type SlurmRun = {
   readonly bin: string;
@@ -85,7 +84,7 @@ export function environmentOf(run: SlurmRun, command: SlurmCommand, allTasks: bo
     LOGNAME: account.name,
     SHELL: account.shell,
     LANG: 'C.UTF-8',
-    ...(command === 'sbatch' ? {} : {...slurmOutputSettings, ...(allTasks && {SLURM_BITSTR_LEN: '0'})}),
+    ...(command === 'sbatch' ? {} : slurmEnvironment({allTasks})),
   };
 }
 
@@ -93,13 +92,21 @@ const unresponsive =
   /unable to contact slurm|connection refused|socket timed out|connect failure|communication|zero bytes|munge/i;
 
 /** Maps a failed command to a refusal, distinguishing an unresponsive Slurm from a rejected request. */
-export function slurmRefusal(output: SlurmOutput): WebRefusal {
-  const printed = output.stderr.replaceAll(/^(sbatch|squeue|sacct|scancel|scontrol|sinfo): (error: )?/gm, '');
+export function slurmRefusal(output: {readonly code: number | null; readonly stderr: string}): WebRefusal {
+  const printed = output.stderr.replaceAll(/^(sbatch|squeue|sacct|scancel|scontrol|sinfo|sstat): (error: )?/gm, '');
   const why = printed.slice(0, 500) || `exit code ${output.code}`;
   return new WebRefusal(unresponsive.test(printed) ? 'slurm-down' : 'job-refused', {why});
 }
 
-/** The parsers are shared with the console, and know no refusals. Any other error is returned unchanged. */
-export function unreadableAsRefusal(thrown: unknown): unknown {
-  return thrown instanceof UnreadableOutput ? new WebRefusal('slurm-unreadable', {command: thrown.command}) : thrown;
+export function runnerOf(run: SlurmRun): SlurmRunner {
+  return {
+    installation: run.bin,
+    async attempt(program, args, {mayTruncate: mayBeCut = false, allTasks = false, onChunk} = {}) {
+      const {code, stdout, stderr, isCut} = await runSlurm(run, program, args, {mayBeCut, allTasks});
+      onChunk?.(Buffer.from(stdout));
+      return {exitCode: code, stdout, stderr, truncated: isCut};
+    },
+    failure: (_, {exitCode, stderr}) => slurmRefusal({code: exitCode, stderr}),
+    unreadable: (command) => new WebRefusal('slurm-unreadable', {command}),
+  };
 }

@@ -2,6 +2,8 @@
 
 import {HpchaError} from '../../base/core/error.ts';
 import type {SlurmClusterFacts} from '../../base/core/facts/slurm.ts';
+import {parseRecords} from '../../base/core/slurm/rows.ts';
+import {numberOf} from '../../base/core/slurm/values.ts';
 import {t} from '../../base/text/phrases.ts';
 import {countNodes} from './obstacles.ts';
 
@@ -108,12 +110,11 @@ function isBad(group: NodeGroup): boolean {
 
 /** Parses one partition per line: `PartitionName=normal … State=UP … TotalNodes=1 …`. */
 export function parsePartitions(text: string): SlurmClusterFacts['partitions'] {
-  return text.split('\n').flatMap((line) => {
-    const name = /^\s*PartitionName=(\S+)/.exec(line)?.[1];
-    if (name === undefined) return [];
-    const state = /\sState=(\S+)/.exec(line)?.[1] ?? 'unknown';
-    return [{name, state, nodes: Number(/\sTotalNodes=(\d+)/.exec(line)?.[1] ?? '0')}];
-  });
+  return parseRecords(text, ['PartitionName', 'State', 'TotalNodes']).map((record) => ({
+    name: record.PartitionName,
+    state: record.State || 'unknown',
+    nodes: numberOf(record.TotalNodes) ?? 0,
+  }));
 }
 
 /**

@@ -3,6 +3,7 @@
 import {isDeepStrictEqual} from 'node:util';
 import type {SlurmClusterFacts} from '../../base/core/facts/slurm.ts';
 import type {ReadCommand} from '../../base/core/read-command.ts';
+import {parseRecords} from '../../base/core/slurm/rows.ts';
 import {sameKey} from '../../base/core/slurm-conf.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {HostReader} from '../../engine/transport/host.ts';
@@ -73,8 +74,7 @@ export function parseDrainsBySlurm(text: string, where: string): SlurmClusterFac
 }
 
 export function parseActiveReservations(text: string): NonNullable<SlurmClusterFacts['reservations']> {
-  return text.split('\n').flatMap((line) => {
-    const [, name, end = ''] = /^ReservationName=(\S+) .*?EndTime=(\S+) .* State=ACTIVE\b/.exec(line) ?? [];
-    return name === undefined ? [] : {name, end: end.replace('T', ' ')};
-  });
+  return parseRecords(text, ['ReservationName', 'EndTime', 'State'])
+    .filter(({State}) => State === 'ACTIVE')
+    .map((record) => ({name: record.ReservationName, end: record.EndTime.replace('T', ' ')}));
 }

@@ -2,7 +2,8 @@
 
 import type {SlurmClusterFacts} from '../../base/core/facts/slurm.ts';
 import type {ReadCommand} from '../../base/core/read-command.ts';
-import {parseGpus} from '../../base/core/slurm-conf.ts';
+import {splitRows} from '../../base/core/slurm/rows.ts';
+import {countGpus} from '../../base/core/slurm/values.ts';
 import {usageByUser} from '../../base/core/slurm-usage.ts';
 import {hasGpus} from '../../engine/config/hosts.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
@@ -14,6 +15,7 @@ import {countJobs} from './obstacles.ts';
 /** squeue makes slurmctld serialise every job, so it is skipped for longer queues. */
 const maxJobsForQueue = 2000;
 const maxQueueRows = 15;
+const queueColumns = ['id', 'user', 'state', 'start', 'tres', 'reason'] as const;
 
 /** Omits any part whose command failed. */
 export async function readUsage(
@@ -22,36 +24,26 @@ export async function readUsage(
   before: SlurmClusterFacts | null,
   signal: AbortSignal,
 ): Promise<Pick<SlurmClusterFacts, 'gpus' | 'queue'>> {
-  const rows = async (command: ReadCommand) =>
-    completeStdout((await reader.readAll([command], signal))[0])
-      ?.split('\n')
-      .map((line) => line.split('|').map((word) => word.trim()));
+  const rows = async <Column extends string>(command: ReadCommand, columns: readonly Column[]) => {
+    const output = completeStdout((await reader.readAll([command], signal))[0]);
+    return output === null ? undefined : splitRows(output.replaceAll(/ *\| */g, '|'), columns);
+  };
   const jobs = before === null ? 0 : countJobs(before);
   const [groups, queue] = await Promise.all([
-    nodes.compute_nodes.some(hasGpus) ? rows(slurmGpusCommand(slurm)) : undefined,
-    before !== null && jobs <= maxJobsForQueue ? rows(slurmQueueCommand(slurm)) : undefined,
+    nodes.compute_nodes.some(hasGpus) ? rows(slurmGpusCommand(slurm), ['nodes', 'total', 'used']) : undefined,
+    before !== null && jobs <= maxJobsForQueue ? rows(slurmQueueCommand(slurm), queueColumns) : undefined,
   ]);
-  const gpus = (column: number): number =>
-    (groups ?? [])
-      .flatMap((row) => parseGpus(row[column] ?? '').map(({count}) => count * Number(row[0])))
-      .reduce((sum, count) => sum + count, 0);
-  const inState = (state: string) => (queue ?? []).filter((row) => row[2] === state);
+  const gpus = (column: 'total' | 'used'): number =>
+    (groups ?? []).reduce((sum, row) => sum + countGpus(row[column]) * (Number(row.nodes) || 0), 0);
+  const inState = (state: string) => (queue ?? []).filter((row) => row.state === state);
   return {
-    ...(groups && {gpus: {total: gpus(1), used: gpus(2)}}),
+    ...(groups && {gpus: {total: gpus('total'), used: gpus('used')}}),
     ...(queue && {
       queue: {
         waiting: inState('PENDING')
           .slice(0, maxQueueRows)
-          .map(([id = '', user = '', , start = '', , reason = '']) => ({
-            id,
-            user,
-            start: start.slice(5, 16).replace('T', ' '),
-            reason,
-          })),
-        users: usageByUser(inState('RUNNING').map(([, user = '', , , tres = '']) => ({user, tres}))).slice(
-          0,
-          maxQueueRows,
-        ),
+          .map(({id, user, start, reason}) => ({id, user, start: start.slice(5, 16).replace('T', ' '), reason})),
+        users: usageByUser(inState('RUNNING')).slice(0, maxQueueRows),
       },
     }),
   };

@@ -4,23 +4,25 @@ import {readFileSync} from 'node:fs';
 import path from 'node:path';
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
+import {readEndedJobs} from '../../../src/base/core/slurm/accounting.ts';
 import {fillPattern, outputsNamed, outputsOfLine} from '../../../src/base/core/slurm/output-path.ts';
+import {readPartitions} from '../../../src/base/core/slurm/partitions.ts';
+import {readQueue} from '../../../src/base/core/slurm/queue.ts';
 import {secondsOf} from '../../../src/base/core/slurm/values.ts';
-import {activeJobsArgs, readActiveJobs} from '../../../src/engine/workload/active-jobs.ts';
-import {endedJobsArgs, readEndedJobs} from '../../../src/engine/workload/ended-jobs.ts';
-import {makeMark, readMarkedRows, UnreadableOutput} from '../../../src/engine/workload/marked-rows.ts';
 import {jobIdSchema, submitOptionsSchema} from '../../../src/portal/jobs/job.ts';
 import {countJobs, statisticsOf} from '../../../src/portal/jobs/job-statistics.ts';
-import {readPartitions} from '../../../src/portal/jobs/partitions.ts';
 import {checkScript, submitArgs, submittedId} from '../../../src/portal/jobs/sbatch-options.ts';
+import {printing, withRows} from '../../support/slurm-runner.ts';
 
-const mark = '~mark~';
-/** Recorded on a controller with Slurm 22.05.8; the mark was this one instead of a random one. */
+/** Recorded on a controller with Slurm 22.05.8; the mark was `~mark~` instead of a random one. */
 const recorded = (name: string): string =>
   readFileSync(path.join(import.meta.dirname, `../../fixtures/slurm-jobs/${name}.txt`), 'utf8');
 
-describe('squeue', () => {
-  const jobs = readActiveJobs(recorded('squeue'), mark);
+const queued = async (text: string) => (await readQueue(printing(text), {})).jobs;
+const ended = (text: string) => readEndedJobs(printing(text), {days: 1});
+
+describe('squeue', async () => {
+  const jobs = await queued(recorded('squeue'));
   const job = (id: string) => jobs.find((one) => one.id === id);
 
   it('gives every job once, whatever their names hold', () => {
@@ -48,8 +50,8 @@ describe('squeue', () => {
   });
 });
 
-describe('sacct', () => {
-  const jobs = readEndedJobs(recorded('sacct'), mark);
+describe('sacct', async () => {
+  const jobs = await ended(recorded('sacct'));
 
   it('gives the jobs that have ended and leaves the others to squeue', () => {
     expect(jobs.map(({id}) => id)).toEqual(['2', '3', '4_1', '4_2', '4_3', '4_4', '10', '12']);
@@ -69,18 +71,20 @@ describe('sacct', () => {
 });
 
 describe('sinfo and statistics', () => {
-  it('are read', () => {
-    expect(readPartitions(recorded('sinfo'), mark)).toEqual([
+  it('are read', async () => {
+    expect(await readPartitions(printing(recorded('sinfo')))).toEqual([
       {
         name: 'normal',
         isDefault: true,
+        state: 'up',
         up: true,
+        nodeList: 'node001',
         timeLimitSeconds: null,
         nodes: {allocated: 1, idle: 0, other: 0, total: 1},
         cpus: {allocated: 1, idle: 1, other: 0, total: 2},
       },
     ]);
-    const counts = countJobs(recorded('statistics'), mark);
+    const counts = await countJobs(printing(recorded('statistics')));
     expect(statisticsOf(counts, 'alice')).toMatchObject({
       mine: {waiting: 8, running: 0, ended: 3},
       cluster: {waiting: 8, running: 1, ended: 3},
@@ -91,34 +95,21 @@ describe('sinfo and statistics', () => {
 });
 
 describe('half an answer', () => {
-  it.each(['squeue', 'sacct'])('of %s is never a shorter list', (name) => {
+  it.each(['squeue', 'sacct'])('of %s is never a shorter list', async (name) => {
     const whole = recorded(name);
     const cut = whole.slice(0, whole.length - 20);
-    const read = name === 'squeue' ? readActiveJobs : readEndedJobs;
-    expect(() => read(cut, mark)).toThrow(UnreadableOutput);
+    const read = name === 'squeue' ? queued : ended;
+    await expect(read(cut)).rejects.toThrow('unreadable');
   });
 
-  it('and an error text in its place neither; only no rows are no jobs', () => {
-    expect(() => readActiveJobs('slurm_load_jobs error', mark)).toThrow();
-    expect(readActiveJobs('', mark)).toEqual([]);
-  });
-
-  it('cannot be made to look whole: marks are not guessed', () => {
-    expect(makeMark()).not.toBe(makeMark());
-    expect(makeMark()).toMatch(/^~[\w-]{12}$/);
-    const forged = `1${mark}a\n2~other~bob~other~${mark}\n`;
-    expect(readMarkedRows(forged, {mark, columns: 2, command: 'squeue'})).toEqual([['1', 'a\n2~other~bob~other~']]);
+  it('is not made of an error text either, and only empty output means no jobs', async () => {
+    await expect(queued('slurm_load_jobs error')).rejects.toThrow('unreadable');
+    expect(await queued('')).toEqual([]);
   });
 });
 
-describe('words for Slurm', () => {
-  it('ask for one user and one job, never with a word that could be an option', () => {
-    expect(activeJobsArgs(mark, {user: 'alice', job: '12'})).toEqual(
-      expect.arrayContaining(['--user=alice', '--jobs=12']),
-    );
-    expect(endedJobsArgs(mark, {user: null, days: 3, hasOutputs: false})).toEqual(
-      expect.arrayContaining(['--allusers', '--starttime=now-3days']),
-    );
+describe('arguments for Slurm', () => {
+  it('never contain a job ID that could be an option', () => {
     for (const id of ['-1', '1;2', '1 2', '--all', '1,2', '', '0', '1_', '١']) {
       expect(jobIdSchema.safeParse(id).success).toBe(false);
     }
@@ -265,31 +256,9 @@ describe('the output of a job', () => {
     expect(outputsOfLine(line, single).stdout).toBeNull();
   });
 
-  it('is what the accounting says, where it knows', () => {
-    const row = (stdout: string, stderr: string): string => {
-      const words = [
-        '15',
-        '15',
-        'alice',
-        'a',
-        'p',
-        'q',
-        'COMPLETED',
-        '0:0',
-        '1',
-        '1',
-        '1G',
-        'n1',
-        '1:00',
-        '1',
-        '1',
-        '2',
-        '3',
-        '/w',
-      ];
-      return [...words, 'sbatch -o wrong x', '', 'name', stdout, stderr].map((word) => `${word}${mark}`).join('');
-    };
-    const [known, unknown] = readEndedJobs(`${row('/o d/%j', '')}\n${row('', '')}\n`, mark, true);
+  it('is what the accounting says, where it knows', async () => {
+    const row = {JobID: '15', JobIDRaw: '15', State: 'COMPLETED', WorkDir: '/w', SubmitLine: 'sbatch -o wrong x'};
+    const [known, unknown] = await readEndedJobs(withRows({...row, StdOut: '/o d/%j'}, row), {days: 1});
     expect(known).toMatchObject({stdout: '/o d/15', stderr: '/o d/15'});
     expect(unknown?.stdout).toBe('/w/wrong');
   });

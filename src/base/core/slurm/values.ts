@@ -1,6 +1,7 @@
 // Parses Slurm's times, durations, states and exit codes.
 
 import type {JobPhase} from '../job.ts';
+import {parseGpus} from '../slurm-conf.ts';
 
 /** Parses epoch seconds (SLURM_TIME_FORMAT=%s). Returns null for `N/A`, `Unknown` and `None`. */
 export function instantOf(word: string): string | null {
@@ -69,11 +70,21 @@ export function exitOf(word: string): {readonly exitCode: number | null; readonl
   return signal === 0 ? {exitCode: (status >> 8) & 0xff, signal: null} : {exitCode: 0, signal};
 }
 
-/**
- * The environment in which Slurm's output is parsed. Epoch seconds avoid time zones and locales. Without a length,
- * squeue silently truncates array task lists in the middle of a number (print.c, _print_job_job_id).
- */
-export const slurmOutputSettings = {SLURM_TIME_FORMAT: '%s', SLURM_BITSTR_LEN: '64'} as const;
+export type Allocation = Readonly<Record<'allocated' | 'idle' | 'other' | 'total', number>>;
+
+/** Parses sinfo's `allocated/idle/other/total`. */
+export function allocationOf(word: string): Allocation {
+  const [allocated = 0, idle = 0, other = 0, total = Number.NaN] = word.split('/').map(Number);
+  return {allocated, idle, other, total};
+}
+
+export function countGpus(gres: string): number {
+  return parseGpus(gres).reduce((sum, {count}) => sum + count, 0);
+}
+
+export function numberOf(word: string): number | null {
+  return /^\d{1,12}$/.test(word) ? Number(word) : null;
+}
 
 /** The value of one resource in a list such as `cpu=4,mem=2G,gres/gpu=1`, or the empty string. */
 export function tresValue(tres: string, name: string): string {

@@ -2,23 +2,17 @@
 
 import {setTimeout as sleep} from 'node:timers/promises';
 import type {Job} from '../../../base/core/job.ts';
+import {readPartitions} from '../../../base/core/slurm/partitions.ts';
 import {jobsOf, pickJob} from '../../../base/core/slurm/pick-job.ts';
 import {isHeld, jobToControl, parseJobId, type SlurmJobId, tasksToQuery} from '../../../base/core/slurm-job.ts';
 import {WebRefusal} from '../../app/web-refusal.ts';
 import {pathOf} from '../../files/path-rules.ts';
 import {CachedEnded} from '../../jobs/ended-jobs-cache.ts';
 import {maxScriptBytes, type SubmitOptions} from '../../jobs/job.ts';
-import {statisticsOf} from '../../jobs/job-statistics.ts';
+import {countJobs, statisticsOf} from '../../jobs/job-statistics.ts';
 import {readOwnReport} from '../../jobs/own-report.ts';
-import {
-  listJobs,
-  queryActiveJobs,
-  queryJob,
-  queryOwnJob,
-  queryPartitions,
-  queryStatistics,
-} from '../../jobs/query-jobs.ts';
-import {runSlurm, type SlurmRun, slurmRefusal} from '../../jobs/run-slurm.ts';
+import {listJobs, queryActiveJobs, queryJob, queryOwnJob} from '../../jobs/query-jobs.ts';
+import {runnerOf, runSlurm, type SlurmRun, slurmRefusal} from '../../jobs/run-slurm.ts';
 import {checkScript, submitArgs, submittedId} from '../../jobs/sbatch-options.ts';
 import type {WebSettings} from '../../settings.ts';
 import type {Location} from './files/walk.ts';
@@ -209,9 +203,9 @@ export async function handleJobRequest(request: JobRequest, given: JobsDeps): Pr
     case 'tail':
       return tailOutput(run, given.place, request);
     case 'stats':
-      return statisticsOf(await queryStatistics(run), run.account.name);
+      return statisticsOf(await countJobs(runnerOf(run)), run.account.name);
     case 'partitions':
-      return queryPartitions(run);
+      return readPartitions(runnerOf(run));
     case 'report':
       return readOwnReport(run, given.settings.cluster, request);
   }

@@ -93,6 +93,7 @@ const partition: Readonly<Record<string, string>> = {
   Time: 'infinite',
   NodeAIOT: '1/1/0/2',
   CPUsState: '4/4/0/8',
+  NodeList: 'node001',
 };
 
 /** `Column:mark,…` of `--Format`; each column is followed by its mark. */
@@ -210,7 +211,9 @@ function scontrol(): void {
 
 const node: Readonly<Record<string, string>> = {
   ...partition,
-  NodeList: 'node001',
+  CPUsLoad: '3.90',
+  Memory: '64000',
+  AllocMem: '4096',
   StateLong: 'idle',
   Reason: 'none',
   Gres: 'gpu:a100:4(S:0-1)',
@@ -219,7 +222,7 @@ const node: Readonly<Record<string, string>> = {
 
 function sinfo(): void {
   const values = words.includes('--Node') ? node : partition;
-  process.stdout.write(`${option('format') === '%P %N' ? 'main* node001' : marked((column) => values[column])}\n`);
+  process.stdout.write(`${marked((column) => values[column])}\n`);
 }
 
 const commands: Readonly<Record<string, () => void>> = {
