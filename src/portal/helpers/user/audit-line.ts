@@ -1,5 +1,6 @@
 // Formats the audit entry for a request that the helper served as a user.
 
+import {quietJobKinds} from '../../jobs/requests.ts';
 import type {AsRequest} from './protocol.ts';
 
 /** Pages poll these requests, which change nothing and return no file content. They are logged only if they fail. */
@@ -11,11 +12,7 @@ const quietKinds: ReadonlySet<AsRequest['kind']> = new Set<AsRequest['kind']>([
   'free-path',
   'uploads',
   'upload-status',
-  'jobs',
-  'job',
-  'stats',
-  'partitions',
-  'report',
+  ...quietJobKinds,
   'apps',
   'sessions',
 ]);

@@ -12,6 +12,7 @@ import {maxScriptBytes, type SubmitOptions} from '../../jobs/job.ts';
 import {countJobs, statisticsOf} from '../../jobs/job-statistics.ts';
 import {readOwnReport} from '../../jobs/own-report.ts';
 import {listJobs, queryActiveJobs, queryJob, queryOwnJob} from '../../jobs/query-jobs.ts';
+import type {JobRequest} from '../../jobs/requests.ts';
 import {runnerOf, runSlurm, type SlurmRun, slurmRefusal} from '../../jobs/run-slurm.ts';
 import {checkScript, submitArgs, submittedId} from '../../jobs/sbatch-options.ts';
 import type {WebSettings} from '../../settings.ts';
@@ -155,21 +156,6 @@ function holds(job: Job, order: JobControl, {part}: SlurmJobId): boolean {
       return job.phase !== 'waiting' || !isHeld(job.reason);
   }
 }
-
-export type JobRequest = AsRequestOf<
-  | 'submit'
-  | 'jobs'
-  | 'job'
-  | 'cancel'
-  | 'hold'
-  | 'release'
-  | 'requeue'
-  | 'limit'
-  | 'tail'
-  | 'stats'
-  | 'partitions'
-  | 'report'
->;
 
 type JobsDeps = {
   readonly account: UnixAccount;

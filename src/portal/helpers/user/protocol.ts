@@ -1,10 +1,9 @@
 // The schemas of the user helper's requests and responses (docs/development/web-services.md#helpers).
 
 import * as z from 'zod';
-import {reportQuerySchema} from '../../app/report-query.ts';
 import {appRequests} from '../../apps/requests.ts';
 import {listOrderFields} from '../../files/entry.ts';
-import {jobFilterSchema, jobIdSchema, limitSchema, submitOptionsSchema} from '../../jobs/job.ts';
+import {jobRequests} from '../../jobs/requests.ts';
 
 /** A path as the client sent it. path-rules.ts validates it. */
 const path = z.string().min(1).max(8192);
@@ -49,33 +48,6 @@ const fileRequests = [
   z.strictObject({kind: z.literal('upload-append'), id: uploadIdSchema, offset: z.int().min(0)}),
   z.strictObject({kind: z.literal('upload-finish'), id: uploadIdSchema}),
   z.strictObject({kind: z.literal('upload-remove'), id: uploadIdSchema}),
-] as const;
-
-const jobRequests = [
-  z.strictObject({kind: z.literal('submit'), options: submitOptionsSchema}),
-  z.strictObject({kind: z.literal('jobs'), filter: jobFilterSchema}),
-  z.strictObject({kind: z.literal('job'), id: jobIdSchema}),
-  z.strictObject({kind: z.literal('cancel'), id: jobIdSchema}),
-  z.strictObject({kind: z.literal('hold'), id: jobIdSchema}),
-  z.strictObject({kind: z.literal('requeue'), id: jobIdSchema}),
-  limitSchema.extend({kind: z.literal('limit'), id: jobIdSchema}),
-  z.strictObject({kind: z.literal('release'), id: jobIdSchema}),
-  z.strictObject({
-    kind: z.literal('tail'),
-    id: jobIdSchema,
-    stream: z.enum(['stdout', 'stderr']),
-    bytes: z
-      .int()
-      .min(1)
-      .max(1024 * 1024),
-    /** Reads from this offset instead of from the end, which is how a page follows the output. */
-    from: z.int().min(0).nullable(),
-    /** Keep the cursor movements. */
-    motions: z.boolean().default(false),
-  }),
-  z.strictObject({kind: z.literal('stats')}),
-  z.strictObject({kind: z.literal('partitions')}),
-  reportQuerySchema.extend({kind: z.literal('report')}),
 ] as const;
 
 export const asRequestSchema = z.discriminatedUnion('kind', [...fileRequests, ...jobRequests, ...appRequests]);
