@@ -55,7 +55,7 @@ const rooms: Readonly<Record<string, Room>> = {
   transport: {
     rooms: ['core', 'text'],
     types: ['config'],
-    packages: ['ssh2', 'execa', 'mysql2', 'mysql2/promise', 'ioredis', 'ssh-config'],
+    packages: ['ssh2', 'mysql2', 'mysql2/promise', 'ioredis', 'ssh-config'],
   },
   // Facts of the cluster, each decided once from what was read.
   cluster: {
@@ -91,7 +91,7 @@ const rooms: Readonly<Record<string, Room>> = {
     packages: [],
     noNode: io,
   },
-  ansible: {rooms: ['core', 'text', 'config'], packages: ['execa', 'p-map', 'yaml', 'zod']},
+  ansible: {rooms: ['core', 'text', 'config'], packages: ['p-map', 'yaml', 'zod']},
   discover: {rooms: ['core', 'text', 'config', 'cluster', 'probes', 'transport'], packages: ['yaml']},
   doctor: {rooms: ['core', 'text', 'config', 'probes', 'actions'], types: ['transport'], packages: []},
   workload: {rooms: ['core', 'text', 'transport', 'probes'], types: ['config'], packages: []},
@@ -100,13 +100,12 @@ const rooms: Readonly<Record<string, Room>> = {
     types: ['config'],
     packages: [],
   },
-  bundle: {rooms: ['core', 'text'], packages: ['execa', 'zod']},
+  bundle: {rooms: ['core', 'text'], packages: ['zod']},
   operate: {rooms: ['bundle', 'core', 'text', 'config', 'transport', 'monitor', 'actions', 'runner'], packages: []},
   runner: {
     rooms: ['bundle', 'core', 'text', 'transport'],
     types: ['config'],
     packages: [
-      'execa',
       'diff',
       'zod',
       'env-paths',
@@ -117,7 +116,7 @@ const rooms: Readonly<Record<string, Room>> = {
     ],
   },
   // The services that run slurmctld under the lease, on the controllers.
-  supervisor: {rooms: ['core'], packages: ['execa']},
+  supervisor: {rooms: ['core'], packages: []},
   launch: {rooms: ['core', 'main.ts'], packages: []},
   state: {rooms: ['core', 'text', 'incidents'], packages: []},
   keys: {rooms: ['core', 'text'], packages: [], noNode: ['*']},
@@ -127,7 +126,7 @@ const rooms: Readonly<Record<string, Room>> = {
     noNode: ['*'],
     banned: [clock, timers, {pattern: /\bawait\b/, why: 'await'}, {pattern: /\bprocess\./, why: 'process'}],
   },
-  lab: {rooms: ['bundle', 'core', 'text', 'config'], packages: ['execa', 'yaml', 'zod']},
+  lab: {rooms: ['bundle', 'core', 'text', 'config'], packages: ['yaml', 'zod']},
   cli: {
     rooms: [
       'ansible',
@@ -156,7 +155,7 @@ const rooms: Readonly<Record<string, Room>> = {
     ],
     packages: ['commander', 'zod', 'string-width', 'env-paths', 'diff'],
   },
-  system: {rooms: ['core'], types: ['text'], packages: ['execa', 'p-retry', 'undici', 'zod']},
+  system: {rooms: ['core'], types: ['text'], packages: ['execa']},
   bricks: {rooms: ['core', 'cluster'], packages: ['zod']},
   peer: {rooms: ['core', 'text', 'config', 'transport', 'portal'], packages: ['zod']},
   'galera-comparison': {
@@ -453,6 +452,68 @@ describe('the layout', () => {
           pattern.test(readFileSync(join(src, path), 'utf8')),
       );
     expect(elsewhere).toEqual([]);
+  });
+
+  it.each([
+    [
+      'sleeping',
+      /import \{[^}]*setTimeout[^}]*\} from 'node:timers\/promises'|await new Promise.*setTimeout/,
+      ['system/sleep.ts'],
+    ],
+    [
+      'retrying',
+      /\n( +)(for|while) \((?:(?!\n {0,2}\})[\s\S])*?\n\1 +(if .*)?await (\w+\.)*sleep\(/,
+      [
+        'system/retry.ts',
+        // These do their work at intervals, whatever its result.
+        'bricks/run-brick-helpers.ts',
+        'monitor/follow-galera.ts',
+        'portal/helpers/probes/look-client.ts',
+        'portal/realtime/event-publisher.ts',
+        'probes/keepalived/checks.ts',
+        'runner/drill/',
+        'runner/lock/heartbeat.ts',
+        'runner/record/follow-journal.ts',
+        'runner/stop-reasons.ts',
+        'transport/follow.ts',
+      ],
+    ],
+    ['running a process', /from 'execa'|\b(execFile|execFileSync|execSync|spawnSync)\b/, ['system/run-process.ts']],
+    [
+      'starting a process',
+      /from 'node:child_process'/,
+      // These processes are detached, run beside their caller, or take over the terminal.
+      [
+        'bricks/',
+        'cli/console/terminal-command.ts',
+        'cli/run/lab-power.ts',
+        'cli/status-keeper.ts',
+        'lab/',
+        'portal/alerts/command.ts',
+        'portal/apps/sessions.ts',
+        'runner/spawn-runner.ts',
+        'supervisor/system/linux.ts',
+        'transport/proxy-command.ts',
+      ],
+    ],
+    [
+      'an HTTP request',
+      /await fetch\(|import \{[^}]*\b(request|get)\b[^}]*\} from 'node:https?'/,
+      // The second file contains a script for the browser.
+      ['system/http-request.ts', 'portal/apps/entry.ts'],
+    ],
+    [
+      'replacing a file',
+      /writeFile(Sync)?\((`[^`]*`|\w+),[^;]*;[^}]*rename(Sync)?\(\2,/,
+      // The supervisor's files are in memory, where a sync would only wait for the thread pool.
+      ['system/write-durably.ts', 'supervisor/'],
+    ],
+  ])('has one implementation of %s', (_, pattern, homes) => {
+    const found = sources(src)
+      .filter((path) => pattern.test(readFileSync(path, 'utf8')))
+      .map((path) => ungrouped(relative(src, path)));
+    expect(found).not.toEqual([]);
+    expect(found.filter((path) => !homes.some((home) => path.startsWith(home)))).toEqual([]);
   });
 
   it('keeps programs in shell and Perl as files', () => {

@@ -1,6 +1,7 @@
 // Starts a lab: checks the local machine, builds what is missing, and boots all hosts concurrently.
 
 import {HpchaError} from '../base/core/error.ts';
+import {throwIfCancelled} from '../base/system/sleep.ts';
 import {powerOn} from './boot.ts';
 import {isOn, type LabContext} from './context.ts';
 import {withLock} from './file-lock.ts';
@@ -18,7 +19,6 @@ import type {LabState} from './state.ts';
 import {isTaken} from './subnet.ts';
 import {protectSystemClock} from './system-clock.ts';
 import type {UpOptions} from './up-options.ts';
-import {throwIfCancelled} from './wait-until.ts';
 
 /** Builds what is missing, removes the leftovers of dead hosts, and boots every host that is not running. */
 export async function bringUp(options: UpOptions): Promise<LabState> {

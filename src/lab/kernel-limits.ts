@@ -1,6 +1,7 @@
 // Raises the kernel limits of the local machine while a lab is up.
 
-import {readFile, rename, rm, writeFile} from 'node:fs/promises';
+import {readFile, rm, writeFile} from 'node:fs/promises';
+import {writeDurably} from '../base/system/write-durably.ts';
 import {isMissing} from './missing.ts';
 import type {Progress} from './progress.ts';
 
@@ -26,8 +27,7 @@ export async function raiseLimits(progress: Progress): Promise<void> {
     const now = await readLimit(file);
     if (now === undefined || now >= needed) continue;
     original[file] ??= now;
-    await writeFile(`${RECORD}.new`, JSON.stringify(original), {mode: 0o600});
-    await rename(`${RECORD}.new`, RECORD);
+    await writeDurably(RECORD, JSON.stringify(original));
     await writeFile(file, String(needed)).catch((error: unknown) => {
       progress(
         `this machine: cannot raise ${file} above ${now} (${error instanceof Error ? error.message : String(error)}); large labs may fail to boot`,

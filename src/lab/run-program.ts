@@ -1,8 +1,8 @@
 // Runs programs on the local machine, each with an argv array, a timeout and a cancel signal.
 
 import {delimiter} from 'node:path';
-import {execa} from 'execa';
 import {HpchaError} from '../base/core/error.ts';
+import {runProcess} from '../base/system/run-process.ts';
 
 const STANDARD_PATH = ['/usr/local/sbin', '/usr/sbin', '/sbin', '/usr/local/bin', '/usr/bin', '/bin'];
 
@@ -47,13 +47,10 @@ export const CONFINED: readonly string[] = [
 /** Runs a program and returns its outcome for any exit code. Throws `timeout`, `cancelled` or `missing`. */
 export async function attempt(argv: readonly string[], options: RunOptions = {}): Promise<Outcome> {
   const full = options.dieWithUs === true ? [...PDEATHSIG, ...argv] : [...argv];
-  const [file = '', ...args] = full;
   const timeout = options.timeoutMs ?? DEFAULT_TIMEOUT_MS;
-  const result = await execa(file, args, {
-    reject: false,
+  const result = await runProcess(full, {
     timeout,
     forceKillAfterDelay: 3000,
-    stdin: options.input === undefined ? 'ignore' : 'pipe',
     ...(options.input === undefined ? {} : {input: options.input}),
     ...(options.signal === undefined ? {} : {cancelSignal: options.signal}),
     env: {PATH: searchPath(process.env), LC_ALL: 'C.UTF-8', DEBIAN_FRONTEND: 'noninteractive', ...options.env},

@@ -1,8 +1,9 @@
 // The lab's state.json. Every resource is recorded before it is created, so that `lab down` can remove all of them.
 
-import {mkdir, readdir, readFile, rename, writeFile} from 'node:fs/promises';
+import {mkdir, readdir, readFile} from 'node:fs/promises';
 import {dirname} from 'node:path';
 import {HpchaError} from '../base/core/error.ts';
+import {writeDurably} from '../base/system/write-durably.ts';
 import type {Kind} from './base-recipe.ts';
 import type {ProcessIdentity} from './host-process.ts';
 import {isMissing} from './missing.ts';
@@ -94,8 +95,7 @@ function isProcessIdentity(value: unknown): value is ProcessIdentity {
 /** Replaces the file atomically, so that it is never seen half-written. */
 export async function writeState(file: string, state: LabState): Promise<void> {
   await mkdir(dirname(file), {recursive: true, mode: 0o700});
-  await writeFile(`${file}.new`, `${JSON.stringify(state, null, 1)}\n`, {mode: 0o600, flush: true});
-  await rename(`${file}.new`, file);
+  await writeDurably(file, `${JSON.stringify(state, null, 1)}\n`);
 }
 
 /** All labs of a lab directory, by name. */

@@ -1,7 +1,8 @@
 // Polls a condition until it holds.
 
-import {setTimeout as delay} from 'node:timers/promises';
 import {HpchaError} from '../base/core/error.ts';
+import {retry} from '../base/system/retry.ts';
+import {throwIfCancelled} from '../base/system/sleep.ts';
 
 export type WaitOptions = {
   readonly what: string;
@@ -14,22 +15,9 @@ export type WaitOptions = {
 
 /** Calls `read` until it returns true. Throws `timeout` or `cancelled`. */
 export async function waitUntil(read: () => Promise<boolean>, options: WaitOptions): Promise<void> {
-  const end = performance.now() + options.timeoutMs;
-  for (;;) {
-    throwIfCancelled(options.signal, options.where);
-    if (await read()) return;
-    if (performance.now() > end) {
-      throw new HpchaError({
-        code: 'timeout',
-        where: options.where,
-        what: `waited ${options.timeoutMs / 1000} s for ${options.what}`,
-        ...(options.hint === undefined ? {} : {hint: options.hint}),
-      });
-    }
-    await delay(options.everyMs ?? 20);
-  }
-}
-
-export function throwIfCancelled(signal: AbortSignal | undefined, where: string): void {
-  if (signal?.aborted === true) throw new HpchaError({code: 'cancelled', where, what: 'cancelled'});
+  const {what, where, timeoutMs, everyMs = 20, signal, hint} = options;
+  throwIfCancelled(signal, where);
+  if (await retry(read, {until: Boolean, pauseMs: everyMs, timeoutMs, signal})) return;
+  throwIfCancelled(signal, where);
+  throw new HpchaError({code: 'timeout', where, what: `waited ${timeoutMs / 1000} s for ${what}`, ...(hint && {hint})});
 }

@@ -72,7 +72,9 @@ async function applyProxy(
   ].filter((host) => host !== '');
   // fetch understands * only as the whole list.
   if ((http_proxy === '' && https_proxy === '') || direct.includes('*')) return;
-  const variables = {http_proxy: asUrl(http_proxy), https_proxy: asUrl(https_proxy), no_proxy: direct.join(',')};
+  // As with curl, a name also stands for its subdomains. node:http needs a leading dot for that.
+  const no_proxy = direct.flatMap((host) => (/^[a-z]/i.test(host) ? [host, `.${host}`] : [host])).join(',');
+  const variables = {http_proxy: asUrl(http_proxy), https_proxy: asUrl(https_proxy), no_proxy};
   // Node's own error would repeat the URL, which may contain a password.
   if ([variables.http_proxy, variables.https_proxy].some((url) => url !== '' && !isHttpUrl(url)))
     throw new HpchaError({code: 'config', where: environmentFile, what: t('expected an http:// or https:// URL')});

@@ -1,11 +1,11 @@
 // Connects a web service to Redis, through Sentinel or in cluster mode. It never blocks the start, fails fast, and
 // keeps reconnecting.
 
-import {setTimeout as sleep} from 'node:timers/promises';
 import {Cluster, Redis, type RedisOptions} from 'ioredis';
 import {HpchaError} from '../base/core/error.ts';
 import type {Secret} from '../base/core/secret.ts';
 import type {CredentialName} from '../base/core/web/services.ts';
+import {retry} from '../base/system/retry.ts';
 import type {WebLog} from './app/web-log.ts';
 import type {WebSettings} from './settings.ts';
 
@@ -181,15 +181,8 @@ const redisMs = 4_000;
  * that needs it reports that.
  */
 export async function waitForRedis(open: () => WebRedis): Promise<void> {
-  const until = performance.now() + redisMs;
-  while (performance.now() < until) {
-    try {
-      await open().exists('hpcha:web:health');
-      return;
-    } catch (thrown) {
-      // There is no Redis password, so waiting is pointless.
-      if (thrown instanceof HpchaError) return;
-      await sleep(100);
-    }
-  }
+  // An HpchaError means that there is no Redis password, so waiting is pointless.
+  const retryIf = (thrown: unknown): boolean => !(thrown instanceof HpchaError);
+  const ping = async (): Promise<unknown> => open().exists('hpcha:web:health');
+  await Promise.allSettled([retry(ping, {retryIf, pauseMs: 100, timeoutMs: redisMs})]);
 }

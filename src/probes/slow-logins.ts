@@ -1,8 +1,8 @@
 // Gives a login all of `ssh.connect_timeout` before a survey. A probe waits only a few seconds for one, so a deployment
 // would skip every host whose PAM or DNS setup is slow.
 
-import {setTimeout as sleep} from 'node:timers/promises';
 import {isHpchaError, isNoResponse} from '../base/core/error.ts';
+import {retry} from '../base/system/retry.ts';
 import type {HostReader} from '../engine/transport/host.ts';
 
 /** A login that fails sooner than this was refused, and is not merely slow. */
@@ -13,14 +13,9 @@ const retryMs = 250;
 export async function awaitLogin(reader: HostReader, connectTimeoutMs: number, signal: AbortSignal): Promise<void> {
   const startedAt = performance.now();
   const limit = AbortSignal.any([signal, AbortSignal.timeout(Math.ceil(connectTimeoutMs))]);
-  while (!limit.aborted) {
-    try {
-      await reader.ping(limit);
-      return;
-    } catch (error) {
-      if (!isHpchaError(error)) throw error;
-      if (!isNoResponse(error.code) || performance.now() - startedAt < slowAfterMs) return;
-    }
-    await sleep(retryMs);
-  }
+  const retryIf = (thrown: unknown): boolean =>
+    isHpchaError(thrown) && isNoResponse(thrown.code) && performance.now() - startedAt >= slowAfterMs;
+  await retry(() => reader.ping(limit), {retryIf, pauseMs: retryMs, signal: limit}).catch((thrown: unknown) => {
+    if (!isHpchaError(thrown)) throw thrown;
+  });
 }

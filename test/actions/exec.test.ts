@@ -6,7 +6,7 @@ import {plannerOf} from '../../src/actions/registry.ts';
 import {HpchaError} from '../../src/base/core/error.ts';
 import {foldRunEvent, noProgress} from '../../src/base/core/run-progress.ts';
 import {foldShellResults} from '../../src/base/core/shell-output.ts';
-import {systemClock} from '../../src/engine/runner/clock.ts';
+import {systemClock} from '../../src/base/system/clock.ts';
 import {executePlan} from '../../src/engine/runner/execute-plan.ts';
 import {whyNotFromWeb} from '../../src/portal/helpers/operations/web-confirmation.ts';
 import {planOf} from './support/cluster.ts';

@@ -2,11 +2,11 @@
 
 import {readFileSync} from 'node:fs';
 import {expect, it} from 'vitest';
+import {sleep, throwIfCancelled} from '../../src/base/system/sleep.ts';
 import {collect} from '../../src/engine/monitor/collect.ts';
 import {withStalledDatabases} from '../../src/engine/monitor/follow-galera.ts';
 import {readTwice} from '../../src/engine/monitor/read-twice.ts';
 import {galeraChecks} from '../../src/probes/mariadb/checks.ts';
-import {pause} from '../../src/probes/pause.ts';
 import {labConfig} from '../support/lab-config.ts';
 import {replay} from '../support/transcript.ts';
 
@@ -46,7 +46,8 @@ it('stops reading as soon as the server moves on, even if it is still behind', a
 });
 
 it('does not wait for a server that is too slow to be read again', async () => {
-  const slow = (read, signal) => (read === 1 ? 400 : pause(60_000, signal));
+  const slow = (read, signal) =>
+    read === 1 ? 400 : sleep(60_000, signal).then(() => throwIfCancelled(signal, 'probe'));
   expect(await status(slow)).toEqual({reads: 2, isReported: false});
 });
 
@@ -57,7 +58,11 @@ it('reports a server that stays at its seqno', {timeout: 30_000}, async () => {
 it.each([
   ['stays at its seqno', ['server2'], () => 499],
   ['moves on', [], (read) => 400 + read],
-  ['is too slow to be read again', [], (read, limit) => (read === 1 ? 400 : pause(60_000, limit))],
+  [
+    'is too slow to be read again',
+    [],
+    (read, limit) => (read === 1 ? 400 : sleep(60_000, limit).then(() => throwIfCancelled(limit, 'probe'))),
+  ],
 ])('if a server %s, a plan gets the stalled servers %j', async (_, expected, seqnoAt) => {
   const {deps} = cluster(seqnoAt);
   const snapshot = await withStalledDatabases(await collect(['reach', 'mariadb'], deps, signal), deps, signal);

@@ -5,7 +5,7 @@ import type {Operation} from '../../src/base/core/operation.ts';
 import type {Plan, Stage, Step} from '../../src/base/core/plan.ts';
 import type {RunEventBody} from '../../src/base/core/run-event.ts';
 import {Secret} from '../../src/base/core/secret.ts';
-import type {Clock} from '../../src/engine/runner/clock.ts';
+import type {Clock} from '../../src/base/system/clock.ts';
 import type {ExecuteDeps} from '../../src/engine/runner/execute-plan.ts';
 import {makePermit} from '../../src/engine/runner/permit.ts';
 import type {CheckRegistry, RunCheck} from '../../src/engine/transport/host.ts';

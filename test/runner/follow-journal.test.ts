@@ -5,7 +5,7 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import type {RunEvent} from '../../src/base/core/run-event.ts';
-import {systemClock} from '../../src/engine/runner/clock.ts';
+import {systemClock} from '../../src/base/system/clock.ts';
 import {followJournal} from '../../src/engine/runner/record/follow-journal.ts';
 import {makeRunDirectory, runDirectory, runIds} from '../../src/engine/runner/record/run-directory.ts';
 import {

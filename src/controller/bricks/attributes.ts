@@ -1,9 +1,7 @@
 // Reads and writes Gluster's extended attributes with getfattr and setfattr, many entries at a time.
 
-import {spawn} from 'node:child_process';
-import {once} from 'node:events';
 import {stat} from 'node:fs/promises';
-import {buffer} from 'node:stream/consumers';
+import {runProcess} from '../../base/system/run-process.ts';
 import type {Accusations, Pending} from './decide.ts';
 import {type Copy, pathIn, unlessAbsent} from './walk.ts';
 
@@ -93,16 +91,15 @@ const absentEntry =
 
 /** Both programs go on after an entry fails. Any failure other than an absent entry is thrown. */
 async function run(program: string, args: readonly string[], input: Buffer): Promise<string> {
-  const child = spawn(program, args, {env: {...process.env, LC_ALL: 'C'}});
-  const [output, errors, [exitCode]] = await Promise.all([
-    buffer(child.stdout),
-    buffer(child.stderr),
-    once(child, 'close'),
-    once(child.stdin.end(input), 'finish'),
-  ]);
-  const lines = errors.toString('latin1').split('\n').filter(Boolean);
+  const {exitCode, stdout, stderr} = await runProcess([program, ...args], {
+    env: {LC_ALL: 'C'},
+    input,
+    encoding: 'latin1',
+    stripFinalNewline: false,
+  });
+  const lines = stderr.split('\n').filter(Boolean);
   const problem = lines.find((line) => !absentEntry.test(line));
   if (exitCode !== 0 && (problem !== undefined || lines.length === 0))
     throw new Error(`${program} failed with exit code ${exitCode}: ${JSON.stringify(problem ?? '')}`);
-  return output.toString('latin1');
+  return stdout;
 }

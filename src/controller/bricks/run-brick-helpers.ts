@@ -2,8 +2,8 @@
 
 import {existsSync} from 'node:fs';
 import {rm, stat, writeFile} from 'node:fs/promises';
-import {setTimeout as sleep} from 'node:timers/promises';
 import {comparisonFailedFile, differingFile, repairedFile, unsettledFile} from '../../base/core/brick-comparison.ts';
+import {sleep} from '../../base/system/sleep.ts';
 import {writeDurably} from '../../base/system/write-durably.ts';
 import {brickAttributes as attributes} from './attributes.ts';
 import {compareCopies, type Difference} from './compare-copies.ts';
@@ -41,7 +41,7 @@ export async function runHoldBrick(): Promise<number> {
       ),
     isHostUp: async (brick) => (await glusterdState(brick)) !== 'unreachable',
     operationRuns: () => existsSync('/run/hpcha/op.json'),
-    pause: () => sleep(500),
+    pause: async () => void (await sleep(500)),
     now: () => performance.now(),
   });
   if (outcome === 'unmarked') log('The other bricks have no quorum. This brick starts now and is compared afterwards.');
@@ -134,7 +134,7 @@ function pace(isScheduled: boolean): Pace {
   let workingSince = performance.now();
   return {
     // The kernel caches a view's attributes for one second.
-    awaitWrites: () => sleep(1_100),
+    awaitWrites: async () => void (await sleep(1_100)),
     rest: async () => {
       const workedMs = performance.now() - workingSince;
       if (!isScheduled || workedMs < 100) return;

@@ -1,11 +1,11 @@
 // A view is a mount of one brick without replication. Through views, one controller reaches the copies of all bricks.
 
-import {execFile, spawn} from 'node:child_process';
+import {spawn} from 'node:child_process';
 import {once} from 'node:events';
 import {mkdir, readFile, statfs, writeFile} from 'node:fs/promises';
 import {connect} from 'node:net';
-import {setTimeout as sleep} from 'node:timers/promises';
-import {promisify} from 'node:util';
+import {retry} from '../../base/system/retry.ts';
+import {runProcess} from '../../base/system/run-process.ts';
 import type {Brick} from './replica-set.ts';
 import type {Copy} from './walk.ts';
 
@@ -77,8 +77,8 @@ async function openView(brick: Brick, root: string): Promise<readonly View[]> {
   };
   // Killing the client also releases a call that waits in its mount.
   const deadline = setTimeout(() => client.kill('SIGKILL'), mountMs);
-  while (client.exitCode === null && client.signalCode === null && !(await isMounted(root))) await sleep(50);
-  const serves = (await isMounted(root)) && (await responds({root}));
+  const until = (mounted: boolean): boolean => mounted || client.exitCode !== null || client.signalCode !== null;
+  const serves = (await retry(() => isMounted(root), {until, pauseMs: 50})) && (await responds({root}));
   clearTimeout(deadline);
   if (serves) return [{brick, root, close}];
   await close();
@@ -86,5 +86,5 @@ async function openView(brick: Brick, root: string): Promise<readonly View[]> {
 }
 
 async function unmount(root: string): Promise<void> {
-  if (await isMounted(root)) await promisify(execFile)('umount', ['--lazy', '--no-canonicalize', root]);
+  if (await isMounted(root)) await runProcess(['umount', '--lazy', '--no-canonicalize', root], {reject: true});
 }

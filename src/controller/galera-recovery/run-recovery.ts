@@ -12,11 +12,11 @@ import {
 import type {Plan, PlanResult} from '../../base/core/plan.ts';
 import {foldRunEvent, noProgress} from '../../base/core/run-progress.ts';
 import type {HostName} from '../../base/core/service.ts';
+import {systemClock} from '../../base/system/clock.ts';
 import {findingText} from '../../base/text/findings.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {probeAndPlan} from '../../engine/operate/plan-action.ts';
 import {startRun} from '../../engine/operate/start-run.ts';
-import {systemClock} from '../../engine/runner/clock.ts';
 import {holderText, lockHolders, readLocks} from '../../engine/runner/lock/read-locks.ts';
 import {recordOrphan, releaseOrphan} from '../../engine/runner/lock/release-orphan.ts';
 import {followJournal} from '../../engine/runner/record/follow-journal.ts';

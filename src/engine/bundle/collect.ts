@@ -5,9 +5,9 @@ import {createHash} from 'node:crypto';
 import {existsSync, writeFileSync} from 'node:fs';
 import {mkdir, readFile, rename, rm, writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
-import {execa} from 'execa';
 import {isOptionalPackage} from '../../base/core/distribution.ts';
 import {HpchaError} from '../../base/core/error.ts';
+import {runProcess} from '../../base/system/run-process.ts';
 import {t} from '../../base/text/phrases.ts';
 import {aptFailure} from './apt-failure.ts';
 import {stanzaFields} from './apt-sources.ts';
@@ -158,10 +158,9 @@ function privateApt({architecture, installed, signal}: Collection, work: string)
     ...Object.entries(settings).flatMap(([key, value]) => ['-o', `${key}=${value}`]),
   ];
   return async (program, ...args) => {
-    const result = await execa(program, ['-q', ...options, ...args], {
+    const result = await runProcess([program, '-q', ...options, ...args], {
       cwd: work,
       env: {LC_ALL: 'C.UTF-8'},
-      reject: false,
       ...(signal && {cancelSignal: signal}),
     });
     signal?.throwIfAborted();

@@ -3,8 +3,8 @@
 
 import type {HostName} from '../../base/core/service.ts';
 import type {Snapshot} from '../../base/core/snapshot.ts';
+import {sleep} from '../../base/system/sleep.ts';
 import {behindConfirmationMs, serversBehind, serversNotApplying} from '../../probes/mariadb/judge-stall.ts';
-import {pause} from '../../probes/pause.ts';
 import {type CollectDeps, collect} from './collect.ts';
 import {mergeReadings} from './merge-readings.ts';
 
@@ -36,7 +36,7 @@ export async function followGalera(
   let snapshot = latest;
   let isLastRead = false;
   while (!isLastRead && !signal.aborted && isStuck(snapshot)) {
-    await pause(intervalMs, signal);
+    await sleep(intervalMs, signal);
     isLastRead = performance.now() >= deadline;
     snapshot = await readAgain(snapshot, deps, signal);
   }

@@ -4,7 +4,7 @@ import type {ActionContext} from '../../actions/action.ts';
 import type {ActionInput} from '../../base/core/action-form.ts';
 import {foldRunEvent, noProgress} from '../../base/core/run-progress.ts';
 import {systemCode} from '../../base/core/system-code.ts';
-import {systemClock} from '../runner/clock.ts';
+import {systemClock} from '../../base/system/clock.ts';
 import {followJournal} from '../runner/record/follow-journal.ts';
 import {readMeta, runState} from '../runner/record/run-meta.ts';
 

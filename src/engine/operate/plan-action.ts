@@ -9,13 +9,13 @@ import {plannerOf} from '../../actions/registry.ts';
 import type {ActionInput, ActionRequest} from '../../base/core/action-form.ts';
 import type {PlanResult} from '../../base/core/plan.ts';
 import type {Snapshot} from '../../base/core/snapshot.ts';
+import {retry} from '../../base/system/retry.ts';
 import {withBundle} from '../bundle/manifest.ts';
 import type {ClusterConfig} from '../config/schema.ts';
 import {readSiteFiles} from '../config/site-files.ts';
 import {type CollectDeps, collect} from '../monitor/collect.ts';
 import {withStalledDatabases} from '../monitor/follow-galera.ts';
 import {pastOperations} from '../runner/audit/past-operations.ts';
-import {pauseUnlessAborted} from '../transport/deadlines.ts';
 import type {Transport} from '../transport/host.ts';
 import {listResticSnapshots} from './list-restic-snapshots.ts';
 import {loadReferencedRun} from './named-run.ts';
@@ -70,7 +70,7 @@ export async function probeAndPlanWithSnapshot(
   const auditSignal = AbortSignal.any([signal, AbortSignal.timeout(auditReadTimeoutMs)]);
   const pastOperationsRead = pastOperations(state, config.cluster.name, controllers, auditSignal);
   const run = await loadReferencedRun(request.input, state);
-  for (let reads = 1; ; reads += 1) {
+  const readAndPlan = async (reads: number) => {
     const snapshot = {
       ...(await withBundle(await collectWithPower(request, deps, signal), config.packages?.offline)),
       siteFiles: await readSiteFiles(config),
@@ -78,9 +78,10 @@ export async function probeAndPlanWithSnapshot(
     const past = await pastOperationsRead;
     const answer = withShellVariableNote(runPlanner(request, snapshot, config, {past, ...run}), deps.shellVariables);
     const attempt = {isRefusal: answer.kind === 'refusal', reads, elapsedMs: performance.now() - startedAt};
-    if (signal.aborted || !shouldProbeAgain(snapshot, config, attempt)) return {answer, snapshot};
-    await pauseUnlessAborted(retryPauseMs, signal);
-  }
+    return {answer, snapshot, isFinal: !shouldProbeAgain(snapshot, config, attempt)};
+  };
+  const {answer, snapshot} = await retry(readAndPlan, {until: ({isFinal}) => isFinal, pauseMs: retryPauseMs, signal});
+  return {answer, snapshot};
 }
 
 async function collectWithPower(request: ActionRequest, deps: PlanActionDeps, signal: AbortSignal): Promise<Snapshot> {

@@ -10,6 +10,7 @@ import type {StepResult} from '../../base/core/run-event.ts';
 import type {SecretValues} from '../../base/core/secret.ts';
 import type {HostName} from '../../base/core/service.ts';
 import {stateTransferTimeoutMs} from '../../base/core/state-transfer.ts';
+import {retry} from '../../base/system/retry.ts';
 import {t} from '../../base/text/phrases.ts';
 import type {HostConnection} from '../transport/host.ts';
 import type {Applied, ApplyContext, Inspection} from './operations/contract.ts';
@@ -145,8 +146,7 @@ class StepRun {
     if (leavesNoChange(this.step) || this.step.operation.kind === 'shell')
       return {result: 'unknown', saw: errorText(error)};
     this.progress(t('{what}; checking whether the change was applied anyway', {what: error.what}));
-    const until = this.deps.clock.monotonicMs() + Math.min(reconnectTimeoutMs, Math.max(0, this.remainingMs()));
-    do {
+    const inspectAgain = async (): Promise<StepOutcome | null> => {
       try {
         const inspection = await inspectOperation(this.step.operation, this.inspectContext(), this.signal);
         if (!inspection.needed)
@@ -162,16 +162,21 @@ class StepRun {
         };
       } catch (thrown) {
         this.progress(toHpchaError(thrown, this.step.on).text);
+        return null;
       }
-      await this.deps.clock.sleep(1_000, this.signal);
-    } while (this.deps.clock.monotonicMs() < until && !this.signal.aborted);
-    return {
-      result: 'unknown',
-      saw: joinLines(
-        errorText(error),
-        t('{host} is still not responding, so it is unknown whether the change was applied', {host: this.step.on}),
-      ),
     };
+    const timeoutMs = Math.min(reconnectTimeoutMs, this.remainingMs());
+    const limits = {pauseMs: 1_000, timeoutMs, clock: this.deps.clock, signal: this.signal};
+    const outcome = await retry(inspectAgain, {until: (found) => found !== null, ...limits});
+    return (
+      outcome ?? {
+        result: 'unknown',
+        saw: joinLines(
+          errorText(error),
+          t('{host} is still not responding, so it is unknown whether the change was applied', {host: this.step.on}),
+        ),
+      }
+    );
   }
 
   /** Success must be observed, through the step's checks or, if it has none, by inspecting the operation again. */
@@ -203,14 +208,17 @@ class StepRun {
   }
 
   private async remainingDifference(): Promise<Text | null> {
-    const until = this.deps.clock.monotonicMs() + Math.min(settleTimeoutMs, Math.max(0, this.remainingMs()));
-    for (;;) {
-      const inspection = await inspectOperation(this.step.operation, this.inspectContext(), this.signal);
-      if (!inspection.needed) return null;
-      if (this.deps.clock.monotonicMs() >= until || this.signal.aborted)
-        return inspection.diff ?? t('the host is still not in the expected state');
-      await this.deps.clock.sleep(300, this.signal);
-    }
+    const {needed, diff} = await retry(
+      () => inspectOperation(this.step.operation, this.inspectContext(), this.signal),
+      {
+        until: (inspection) => !inspection.needed,
+        pauseMs: 300,
+        timeoutMs: Math.min(settleTimeoutMs, this.remainingMs()),
+        clock: this.deps.clock,
+        signal: this.signal,
+      },
+    );
+    return needed ? (diff ?? t('the host is still not in the expected state')) : null;
   }
 
   private remainingMs(): number {

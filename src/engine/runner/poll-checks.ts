@@ -7,9 +7,10 @@ import {toHpchaError} from '../../base/core/error.ts';
 import {concat, firstLine, joinTexts, type Text} from '../../base/core/message.ts';
 import {abbreviateList} from '../../base/core/quantity.ts';
 import type {HostName} from '../../base/core/service.ts';
+import type {Clock} from '../../base/system/clock.ts';
+import {retry} from '../../base/system/retry.ts';
 import {t} from '../../base/text/phrases.ts';
 import type {CheckRegistry, HostInspector, HostReader} from '../transport/host.ts';
-import type {Clock} from './clock.ts';
 
 export type CheckDeps = {
   readonly checks: CheckRegistry;
@@ -79,13 +80,11 @@ export async function waitForChecks(
 ): Promise<CheckSummary> {
   const start = deps.clock.monotonicMs();
   let reportedAt = start;
-  let pause = firstPauseMs;
-  for (;;) {
+  const isFinal = (summary: CheckSummary): boolean => summary.holds === 'yes' || options.shouldStop();
+  const evaluate = async (): Promise<CheckSummary> => {
     const summary = await evaluateChecks(checks, defaultHost, deps, signal);
     const now = deps.clock.monotonicMs();
-    if (summary.holds === 'yes' || now - start >= options.timeoutMs || signal.aborted || options.shouldStop())
-      return summary;
-    if (now - reportedAt >= progressEveryMs) {
+    if (!isFinal(summary) && now - start < options.timeoutMs && now - reportedAt >= progressEveryMs) {
       reportedAt = now;
       const times = {passed: seconds(now - start), limit: seconds(options.timeoutMs)};
       options.progress(
@@ -96,9 +95,10 @@ export async function waitForChecks(
         }),
       );
     }
-    await deps.clock.sleep(Math.min(pause, Math.max(1, options.timeoutMs - (now - start))), signal);
-    pause = Math.min(longestPauseMs, pause * 1.5);
-  }
+    return summary;
+  };
+  const pauses = {pauseMs: firstPauseMs, maxPauseMs: longestPauseMs};
+  return retry(evaluate, {until: isFinal, timeoutMs: options.timeoutMs, clock: deps.clock, signal, ...pauses});
 }
 
 async function evaluateCheck(

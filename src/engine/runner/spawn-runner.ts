@@ -5,9 +5,9 @@ import {type ChildProcess, spawn} from 'node:child_process';
 import {closeSync, openSync} from 'node:fs';
 import {join} from 'node:path';
 import {isSea} from 'node:sea';
-import {setTimeout as sleep} from 'node:timers/promises';
 import {HpchaError} from '../../base/core/error.ts';
 import type {Text} from '../../base/core/message.ts';
+import {retry} from '../../base/system/retry.ts';
 import {t} from '../../base/text/phrases.ts';
 import {readTail} from './read-tail.ts';
 import {makeRunDirectory} from './record/run-directory.ts';
@@ -101,13 +101,12 @@ function startChild(runId: string, directory: string, env: Environment): ChildPr
 }
 
 /** Returns false if the child exited or the time ran out before the log appeared. */
-async function journalAppears(directory: string, hasEnded: () => boolean, timeoutMs: number): Promise<boolean> {
-  const deadline = performance.now() + timeoutMs;
-  while (performance.now() < deadline && !hasEnded()) {
-    if (await hasJournal(directory)) return true;
-    await sleep(20);
-  }
-  return false;
+function journalAppears(directory: string, hasEnded: () => boolean, timeoutMs: number): Promise<boolean> {
+  return retry(async () => !hasEnded() && hasJournal(directory), {
+    until: (exists) => exists || hasEnded(),
+    pauseMs: 20,
+    timeoutMs,
+  });
 }
 
 async function hasJournal(directory: string): Promise<boolean> {

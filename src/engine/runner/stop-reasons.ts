@@ -2,8 +2,8 @@
 
 import type {Text} from '../../base/core/message.ts';
 import type {RunResult, RunStop} from '../../base/core/run-event.ts';
+import type {Clock} from '../../base/system/clock.ts';
 import {t} from '../../base/text/phrases.ts';
-import type {Clock} from './clock.ts';
 import {cancelRequestedBy} from './record/cancel-request.ts';
 import type {Journal} from './record/journal.ts';
 

@@ -1,6 +1,5 @@
 // Waits that always finish: by a result, a deadline or the caller's signal.
 
-import {setTimeout as sleep} from 'node:timers/promises';
 import type {HpchaError} from '../../base/core/error.ts';
 import {abortError} from './errors.ts';
 
@@ -62,13 +61,4 @@ export function waitFor<T>(bounds: Bounds, shared: Promise<T>): Promise<T> {
     shared.then(resolve, reject);
     return () => undefined;
   });
-}
-
-/** Resolves after the delay, or as soon as the signal aborts. The caller must check the signal. */
-export async function pauseUnlessAborted(ms: number, signal: AbortSignal): Promise<void> {
-  try {
-    await sleep(ms, undefined, {signal});
-  } catch (error) {
-    if (!signal.aborted) throw error;
-  }
 }

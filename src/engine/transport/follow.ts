@@ -3,9 +3,9 @@
 import type {Argv} from '../../base/core/argv.ts';
 import {type HpchaError, isHpchaError, toHpchaError} from '../../base/core/error.ts';
 import type {ReadCommand} from '../../base/core/read-command.ts';
+import {sleep} from '../../base/system/sleep.ts';
 import {t} from '../../base/text/phrases.ts';
 import {checkArgv, withEnvironment} from './command.ts';
-import {pauseUnlessAborted} from './deadlines.ts';
 import {lastOutput, lostError} from './errors.ts';
 import type {StreamSink} from './host.ts';
 import type {Flow, Link, RawOutput} from './link.ts';
@@ -71,7 +71,7 @@ class CommandFollower {
       const retryMs = backoffMs[Math.min(this.#failures, backoffMs.length - 1)] ?? 0;
       this.#failures += 1;
       this.#sink.onState({kind: 'lost', error, retryMs});
-      await pauseUnlessAborted(retryMs, this.#signal);
+      await sleep(retryMs, this.#signal);
     }
   }
 

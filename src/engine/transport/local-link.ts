@@ -45,11 +45,11 @@ export class LocalLink implements Link {
   async exec(request: ExecRequest, signal: AbortSignal): Promise<RawOutput> {
     const onTimeout = (): HpchaError => timeoutError(this.host, request.argv[0], request.timeoutMs);
     const both = AbortSignal.any([signal, this.#closing.signal]);
-    // execa takes 90 ms to load, and most consoles reach every controller over SSH.
-    const {execa} = await import('execa');
+    // Most consoles reach every controller over SSH.
+    const {streamProcess} = await import('../../base/system/run-process.ts');
     return bounded<RawOutput>(
       {signal: both, timeoutMs: request.timeoutMs, where: this.host, onTimeout},
-      (resolve, reject) => runLocally(execa, this.host, request, resolve, reject),
+      (resolve, reject) => runLocally(streamProcess(request.argv), this.host, request, resolve, reject),
     );
   }
 
@@ -83,7 +83,7 @@ export class LocalLink implements Link {
 }
 
 function runLocally(
-  execa: typeof import('execa').execa,
+  child: ReturnType<typeof import('../../base/system/run-process.ts').streamProcess>,
   host: string,
   request: ExecRequest,
   resolve: (output: RawOutput) => void,
@@ -92,15 +92,7 @@ function runLocally(
   const startedAt = performance.now();
   const stdout = new BoundedBytes();
   const stderr = new BoundedBytes();
-  const [file, ...args] = request.argv;
-  const child = execa(file, args, {
-    reject: false,
-    buffer: false,
-    encoding: 'buffer',
-    stdin: 'pipe',
-    cleanup: true,
-    forceKillAfterDelay: 1000,
-  });
+  const [file] = request.argv;
   request.onFlow?.({pause: () => child.stdout.pause(), resume: () => child.stdout.resume()});
   request.onStart?.(child.stdin);
   child.stdout.on('data', (chunk: Buffer) => {

@@ -1,13 +1,12 @@
 // Carries out the steps of one episode, and records its faults in the history.
 
-import {setTimeout as delay} from 'node:timers/promises';
+import {sleep, throwIfCancelled} from '../../base/system/sleep.ts';
 import {powerOn} from '../boot.ts';
 import {hostOf, isOn} from '../context.ts';
 import {setDiskHung} from '../control-disk.ts';
 import {setLink} from '../handle.ts';
 import {powerOffAll, shutDown} from '../power-off.ts';
 import {sshBanner} from '../ssh-banner.ts';
-import {throwIfCancelled} from '../wait-until.ts';
 import {allHosts, type Campaign, holdsWithin, runOn, uninterruptible} from './campaign-context.ts';
 import {describeStep, hostsOf, type Roles} from './describe-step.ts';
 import {acknowledged} from './history.ts';
@@ -47,7 +46,8 @@ async function runStep(stage: Stage, step: Step): Promise<void> {
   const onEach = (work: (host: string) => Promise<unknown>): Promise<unknown> => Promise.all(hosts.map(work));
   switch (step.kind) {
     case 'wait':
-      return delay(step.seconds * 1000, undefined, {signal: lab.signal});
+      await sleep(step.seconds * 1000, lab.signal);
+      return throwIfCancelled(lab.signal, 'chaos campaign');
     case 'power-off': {
       const controllers = hosts.filter((host) => campaign.controllers.includes(host));
       return recorded(campaign, hosts, true, () => powerOffAll(lab, hosts), controllers);

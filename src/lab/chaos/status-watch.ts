@@ -1,9 +1,10 @@
 // Follows `status --json --watch` for the length of a campaign.
 
 import {createInterface} from 'node:readline';
-import {execa} from 'execa';
+import {text} from 'node:stream/consumers';
 import * as z from 'zod';
 import {HpchaError} from '../../base/core/error.ts';
+import {streamProcess} from '../../base/system/run-process.ts';
 import {lastLines} from '../run-program.ts';
 import type {Campaign} from './campaign-context.ts';
 
@@ -52,15 +53,11 @@ function summaryOf(status: Status): string {
   return `status: ${status.verdict}${codes.length === 0 ? '' : ` (${codes.join(', ')})`}`;
 }
 
-export function watchStatus({program: [file, ...args], lab, history, log}: Campaign): StatusWatch {
-  const child = execa(file, [...args, 'status', '--json', '--watch', '--config', lab.paths.config], {
-    stdin: 'ignore',
-    reject: false,
-    buffer: {stdout: false},
-  });
+export function watchStatus({program, lab, history, log}: Campaign): StatusWatch {
+  const child = streamProcess([...program, 'status', '--json', '--watch', '--config', lab.paths.config]);
   let latest: Status | undefined;
   let failure: string | undefined;
-  const ended = child.then(({exitCode, stderr}) => {
+  const ended = Promise.all([child, text(child.stderr)]).then(([{exitCode}, stderr]) => {
     failure ??= `ended with exit code ${exitCode}: ${lastLines(stderr, 3)}`;
   });
   createInterface({input: child.stdout}).on('line', (line) => {

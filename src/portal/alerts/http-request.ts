@@ -1,6 +1,7 @@
 // Requests a secret URL. Errors contain the start of the server's response, but none of the secrets.
 
 import type {Secret} from '../../base/core/secret.ts';
+import {httpRequest, isSuccess} from '../../base/system/http-request.ts';
 
 export type HttpRequest = {
   readonly method: 'GET' | 'POST';
@@ -30,38 +31,25 @@ export async function requestUrl(secretUrl: Secret, request: HttpRequest): Promi
     ...(request.secrets ?? []),
   ];
   const failure = (what: string): Error => new Error(`${url.host}: ${masked(what, secrets)}`);
-  const response = await fetch(url.origin + url.pathname + url.search, {
+  const response = await httpRequest(url.origin + url.pathname + url.search, {
     method: request.method,
-    redirect: 'manual',
-    signal: AbortSignal.timeout(timeoutMs),
-    headers: {...(url.username && {authorization: `Basic ${login}`}), ...request.headers},
-    body: request.body ?? null,
+    // Some services reject a request without a user agent.
+    headers: {'user-agent': 'hpcha-tui', ...(url.username && {authorization: `Basic ${login}`}), ...request.headers},
+    body: request.body,
+    timeoutMs,
+    maxBytes: maxResponseBytes,
+    // A body that breaks off must not turn a delivery into a failure.
+    acceptsPartialBody: true,
   }).catch((error: Error) => {
-    throw failure(reasonOf(error));
+    throw failure(error.message);
   });
-  if (response.ok && request.reportsFailure === undefined) return response.body?.cancel();
-  // The status has arrived, so a body that breaks off must not turn a delivery into a failure.
-  const text = await startOf(response).catch(reasonOf);
-  if (!response.ok || request.reportsFailure?.(text)) throw failure(`HTTP ${response.status} ${text}`);
+  const text = response.body.toString();
+  if (!isSuccess(response) || request.reportsFailure?.(text)) throw failure(`HTTP ${response.status} ${text}`);
 }
 
 /** A % that starts no escape sequence stands for itself. */
 function percentDecoded(text: string): string {
   return text.replaceAll(/(%[0-9a-f]{2})+/gi, (run) => Buffer.from(run.replaceAll('%', ''), 'hex').toString());
-}
-
-/** fetch wraps the real reason, sometimes twice. If several addresses were tried, the reason has only a code. */
-function reasonOf(error: Error): string {
-  return error.cause instanceof Error ? reasonOf(error.cause) : error.message || String(Reflect.get(error, 'code'));
-}
-
-async function startOf(response: Response): Promise<string> {
-  let start = Buffer.alloc(0);
-  for await (const chunk of response.body ?? []) {
-    start = Buffer.concat([start, chunk]);
-    if (start.length >= maxResponseBytes) break;
-  }
-  return start.toString();
 }
 
 /** One short line without secrets. */

@@ -1,10 +1,9 @@
 // Sends a test alert through every channel of this controller, for `test-alerts`.
 
-import {execFile} from 'node:child_process';
 import {randomBytes} from 'node:crypto';
-import {promisify} from 'node:util';
 import {secretsDirectory, account as serviceAccount} from '../../actions/web/paths.ts';
 import {HpchaError} from '../../base/core/error.ts';
+import {runProcess} from '../../base/system/run-process.ts';
 import {alertText} from '../../base/text/incidents.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {localController, publicConfig} from '../../engine/transport/this-controller.ts';
@@ -31,7 +30,7 @@ export async function sendTestAlerts(report: (line: string) => void): Promise<nu
 
 /** A command must not pass the test as root and then fail in the service. */
 async function serviceId(option: '-u' | '-g'): Promise<number> {
-  return Number((await promisify(execFile)('id', [option, serviceAccount])).stdout);
+  return Number((await runProcess(['id', option, serviceAccount], {reject: true})).stdout);
 }
 
 type TestDeps = Pick<AppDeps, 'credential'> &

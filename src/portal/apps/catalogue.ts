@@ -1,20 +1,21 @@
 // The apps and templates that are offered to one user. The files are read with that user's permissions, so their group
 // decides who sees them.
 
-import {execFile, spawnSync} from 'node:child_process';
-import {hash, randomUUID} from 'node:crypto';
-import {chmod, chown, lstat, rename, rm, writeFile} from 'node:fs/promises';
+import {hash} from 'node:crypto';
+import {lstat, rm} from 'node:fs/promises';
 import {join} from 'node:path';
-import {promisify} from 'node:util';
 import {programText} from '../../assets.ts';
 import {readScript} from '../../base/core/slurm/jobs.ts';
 import {includesRole} from '../../base/core/web/accounts.ts';
 import {offersPages} from '../../base/core/web/app-isolation.ts';
 import {appDirectories} from '../../base/core/web/apps.ts';
+import {runProcess} from '../../base/system/run-process.ts';
+import {writeDurably} from '../../base/system/write-durably.ts';
 import {t} from '../../base/text/phrases.ts';
 import {type App, appNameSchema, parseApp} from '../../engine/config/app-schema.ts';
 import {cleanText} from '../../engine/transport/output.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
+import {getent} from '../getent.ts';
 import type {AsRequestOf} from '../helpers/user/protocol.ts';
 import {queryOwnJob} from '../jobs/query-jobs.ts';
 import {runnerOf} from '../jobs/run-slurm.ts';
@@ -35,7 +36,6 @@ export type OfferedTemplate = {
 };
 
 const maxSiteFiles = 1000;
-const execute = promisify(execFile);
 
 function offered(id: string, app: App, owner: number | null = null, gid: number | null = null): OfferedTemplate {
   return {id, app, owner, gid, version: hash('sha256', JSON.stringify([owner, app])).slice(0, 32)};
@@ -94,12 +94,7 @@ export async function namesOf(
 ): Promise<ReadonlyMap<number, string>> {
   const names = new Map(ids.map((id) => [id, String(id)]));
   if (names.size === 0) return names;
-  const {stdout} = await execute('getent', [database, ...names.values()], {timeout: 5000}).catch(
-    (thrown: {code: unknown; stdout: string}) => {
-      if (thrown.code === 2) return thrown;
-      throw thrown;
-    },
-  );
+  const stdout = await getent(database, [...names.values()]);
   for (const [, name = '', id] of stdout.matchAll(/^([^:\n]+):[^:\n]*:(\d+):/gm)) names.set(Number(id), name);
   return names;
 }
@@ -123,27 +118,18 @@ export async function saveTemplate(user: AppUser, {id, template, group}: AsReque
   const blank = Object.fromEntries(Object.keys(template.fields).map((name) => [name, '']));
   slurmOptionsOf(template, blank);
   if (isShellScript(scriptOf(template, blank))) {
-    const {status, stderr} = spawnSync('bash', ['-n', '-O', 'extglob'], {
+    const {failed, stderr} = await runProcess(['bash', '-n', '-O', 'extglob'], {
       input: template.script.replaceAll('\r\n', '\n'),
-      encoding: 'utf8',
       timeout: 5000,
     });
-    if (status !== 0) throw new WebRefusal('script-syntax', {why: cleanText(stderr).slice(0, 300).trim()});
+    if (failed) throw new WebRefusal('script-syntax', {why: cleanText(stderr).slice(0, 300).trim()});
   }
   const groups = await ownGroups();
   const gid = group === null ? user.account.gid : [...groups].find(([, name]) => name === group)?.[0];
   if (gid === undefined)
     throw new WebRefusal('input-invalid', {field: 'group', rule: 'one-of', values: [...groups.values()].join(', ')});
   const file = await ownTemplate(user, id);
-  const draft = `${file}.${randomUUID()}`;
-  try {
-    await writeFile(draft, JSON.stringify(template), {mode: 0o600, flag: 'wx', flush: true});
-    await chown(draft, user.account.uid, gid);
-    if (group !== null) await chmod(draft, 0o640);
-    await rename(draft, file);
-  } finally {
-    await rm(draft, {force: true});
-  }
+  await writeDurably(file, JSON.stringify(template), {mode: group === null ? 0o600 : 0o640, gid});
   return null;
 }
 

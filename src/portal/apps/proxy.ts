@@ -3,7 +3,6 @@
 import type {EventEmitter} from 'node:events';
 import {Agent, type IncomingMessage} from 'node:http';
 import type {Socket} from 'node:net';
-import {setTimeout as pause} from 'node:timers/promises';
 import type {WebSocket} from '@fastify/websocket';
 import websocket from '@fastify/websocket';
 import type {FastifyReply, FastifyRequest} from 'fastify';
@@ -11,6 +10,7 @@ import {createProxyServer} from 'http-proxy-3';
 import * as z from 'zod';
 import type {AppAddressing} from '../../base/core/web/app-ports.ts';
 import {heartbeatMs} from '../../base/core/web/apps.ts';
+import {retry} from '../../base/system/retry.ts';
 import type {WebApp, WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import type {AsHelper} from '../helpers/user/as-client.ts';
@@ -102,10 +102,11 @@ function sessionIdOf(request: FastifyRequest): string {
 
 /** A shell is not read-only access, so during a Redis failover it waits until the session is confirmed to be valid. */
 async function untilSignedIn({sessionStatus}: WebContext, claims: Claims, viewer: WebSocket): Promise<void> {
-  for (let now = await sessionStatus(claims); now !== 'valid'; now = await sessionStatus(claims)) {
-    if (now === 'ended' || viewer.readyState !== viewer.OPEN) throw new WebRefusal('session-ended');
-    await pause(250);
-  }
+  const status = await retry(() => sessionStatus(claims), {
+    until: (now) => now === 'valid' || now === 'ended' || viewer.readyState !== viewer.OPEN,
+    pauseMs: 250,
+  });
+  if (status !== 'valid') throw new WebRefusal('session-ended');
 }
 
 function closeOnSignOut({sessionStatus, now, signal}: WebContext, claims: Claims, tunnel: Socket): void {

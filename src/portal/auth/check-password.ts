@@ -1,7 +1,7 @@
 // Verifies the credentials of a sign-in and throttles failed attempts.
 
-import {setTimeout as sleep} from 'node:timers/promises';
 import type {Secret} from '../../base/core/secret.ts';
+import {sleep} from '../../base/system/sleep.ts';
 import type {RefusalCode} from '../../base/text/web/refusals.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {type AttemptCount, attemptCounts} from './attempts.ts';
@@ -79,7 +79,7 @@ async function passwordOwner(parts: AuthDeps, given: Credentials): Promise<User>
   if (!usesPam && (await matchesHash(parts, known, given.password)) && known !== undefined) return known;
   // The name field may contain a password typed by mistake, so only names that exist are logged.
   context.log('warning', 'sign-in-failed', {user: known?.name ?? null, from: given.address, pam: decision?.why});
-  if (isPamEnabled) await sleep(Math.max(0, startedAt + parts.pam.minRefusalMs - performance.now()));
+  if (isPamEnabled) await sleep(startedAt + parts.pam.minRefusalMs - performance.now());
   throw new WebRefusal('sign-in-failed');
 }
 

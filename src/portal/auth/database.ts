@@ -1,10 +1,10 @@
 // Runs SQL on auth_db, on the first Galera node that responds, starting with the local one. A transaction is retried
 // after a certification conflict.
 
-import {setTimeout as sleep} from 'node:timers/promises';
 import {createPool, type Pool, type PoolConnection, type RowDataPacket} from 'mysql2/promise';
 import type {Secret} from '../../base/core/secret.ts';
 import {authSchema, authTables} from '../../base/core/web/auth-schema.ts';
+import {retry} from '../../base/system/retry.ts';
 import {errorFields, type WebLog} from '../app/web-log.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import type {WebSettings} from '../settings.ts';
@@ -105,15 +105,9 @@ function newPool(address: GaleraAddress, host: string): Pool {
   return pool;
 }
 
-async function attempts<T>(pool: Pool, work: Work<T>): Promise<T> {
-  for (let attempt = 1; ; attempt += 1) {
-    try {
-      return await once(pool, work);
-    } catch (error) {
-      if (!conflicts.has(numberOf(error)) || attempt >= maxAttempts) throw error;
-      await sleep(20 * attempt + Math.random() * 30);
-    }
-  }
+function attempts<T>(pool: Pool, work: Work<T>): Promise<T> {
+  const retryIf = (thrown: unknown): boolean => conflicts.has(numberOf(thrown));
+  return retry(() => once(pool, work), {retryIf, attempts: maxAttempts, pauseMs: 20, maxPauseMs: 100, randomize: true});
 }
 
 async function once<T>(pool: Pool, work: Work<T>): Promise<T> {

@@ -2,19 +2,22 @@
 
 import {XMLParser} from 'fast-xml-parser';
 import * as z from 'zod';
+import {httpRequest, isSuccess} from '../../base/system/http-request.ts';
 import type {WebSettings} from '../settings.ts';
 
 export type SamlSettings = NonNullable<WebSettings['saml']>;
 export type SamlProvider = {readonly entryPoint: string; readonly idpCert: string[]};
 
+/** A federation publishes all its entities in one file. */
+const maxMetadataBytes = 256 * 2 ** 20;
+
 /** Metadata is fetched for each sign-in, so that a new certificate takes effect immediately. */
 export async function providerOf(saml: SamlSettings): Promise<SamlProvider> {
   const {metadata_url, sso_url = '', certificate = ''} = saml;
   if (metadata_url === undefined) return {entryPoint: sso_url, idpCert: splitCertificates(certificate)};
-  const response = await fetch(metadata_url, {signal: AbortSignal.timeout(5_000), redirect: 'error'});
-  const text = await response.text();
-  if (!response.ok) throw new Error(`the metadata URL responded with HTTP ${response.status}`);
-  return parseMetadata(text, saml.idp_entity_id);
+  const response = await httpRequest(metadata_url, {timeoutMs: 5_000, maxBytes: maxMetadataBytes});
+  if (!isSuccess(response)) throw new Error(`the metadata URL responded with HTTP ${response.status}`);
+  return parseMetadata(response.body.toString(), saml.idp_entity_id);
 }
 
 /** The library uses only the first certificate of a text. A text without PEM lines is one certificate in base64. */

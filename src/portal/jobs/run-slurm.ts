@@ -1,10 +1,9 @@
 // Runs a Slurm command as the current process user.
 
-import {spawn} from 'node:child_process';
 import path from 'node:path';
 import {type SlurmProgram, type SlurmRunner, slurmEnvironment} from '../../base/core/slurm/runner.ts';
+import {runProcess} from '../../base/system/run-process.ts';
 import {cleanText} from '../../engine/transport/output.ts';
-import {BoundedBytes} from '../../engine/transport/stream-buffers.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 
 export type SlurmCommand = SlurmProgram | 'sbatch' | 'scancel';
@@ -46,32 +45,26 @@ export async function runSlurm(
   args: readonly string[],
   {stdin = null, mayBeCut = false, allTasks = false}: SlurmOptions = {},
 ): Promise<SlurmOutput> {
-  const child = spawn(path.join(run.bin, command), args, {
+  const result = await runProcess([path.join(run.bin, command), ...args], {
     cwd: '/',
     env: environmentOf(run, command, allTasks),
-    stdio: ['pipe', 'pipe', 'pipe'],
-    signal: run.signal,
+    extendEnv: false,
+    stripFinalNewline: false,
+    maxBuffer: outputLimit,
+    cancelSignal: run.signal,
     timeout: deadlineMs,
     killSignal: 'SIGKILL',
+    ...(stdin && {input: stdin}),
   });
-  const out = new BoundedBytes(outputLimit);
-  const errors = new BoundedBytes(64 * 1024);
-  child.stdout.on('data', (chunk: Buffer) => out.add(chunk));
-  child.stderr.on('data', (chunk: Buffer) => errors.add(chunk));
-  // It is not an error if the command exits before it has read all its input.
-  child.stdin.on('error', () => undefined);
-  child.stdin.end(stdin ?? undefined);
-  const code = await new Promise<number>((resolve, reject) => {
-    child.once('error', (cause) => reject(new WebRefusal('slurm-down', {why: cause.message}, {cause})));
-    child.once('close', (status, signal) => {
-      if (status !== null) resolve(status);
-      else if (command === 'sbatch') reject(new WebRefusal('submit-unknown'));
-      else reject(new WebRefusal('slurm-down', {why: `${command} timed out (${signal ?? '?'})`}));
-    });
-  });
-  if (out.truncated && !mayBeCut) throw new WebRefusal('slurm-unreadable', {command});
-  const stderr = cleanText(errors.bytes().toString('utf8')).trim();
-  return {code, stdout: out.bytes().toString('utf8'), stderr, isCut: out.truncated};
+  const {exitCode, signal, stdout, isMaxBuffer: isCut} = result;
+  if (isCut && !mayBeCut) throw new WebRefusal('slurm-unreadable', {command});
+  if (exitCode === undefined && !isCut) {
+    if (signal === undefined || result.isCanceled)
+      throw new WebRefusal('slurm-down', {why: result.originalMessage || 'cancelled'});
+    if (command === 'sbatch') throw new WebRefusal('submit-unknown');
+    throw new WebRefusal('slurm-down', {why: `${command} timed out (${signal})`});
+  }
+  return {code: isCut ? 0 : (exitCode ?? 0), stdout, stderr: cleanText(result.stderr.slice(0, 65_536)).trim(), isCut};
 }
 
 /** sbatch passes its environment to the job, so none of the helper's variables may leak into it. */

@@ -3,6 +3,7 @@
 
 import * as z from 'zod';
 import type {Text} from '../../base/core/message.ts';
+import {httpRequest, isSuccess} from '../../base/system/http-request.ts';
 import {expects} from '../../base/text/web/field-rules.ts';
 import {publicConfigText, secretValues} from '../../engine/config/public-config.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
@@ -67,25 +68,15 @@ export function peerJournals(port: number, path: string): FetchPeerJournal {
     const requested = Object.entries({...query, host: hostname}).flatMap(([name, value]) =>
       value === undefined ? [] : [[name, String(value)]],
     );
-    const response = await fetch(`http://${address}:${port}${path}/logs?${new URLSearchParams(requested)}`, {
+    const response = await httpRequest(`http://${address}:${port}${path}/logs?${new URLSearchParams(requested)}`, {
       headers: {authorization: `Bearer ${token}`},
-      redirect: 'error',
-      signal: AbortSignal.any([signal, AbortSignal.timeout(peerMs)]),
+      timeoutMs: peerMs,
+      maxBytes: maxResponseBytes,
+      signal,
     });
-    if (!response.ok) throw new Error(`HTTP ${response.status}`);
-    return journalSchema.parse(JSON.parse(await boundedText(response)));
+    if (!isSuccess(response)) throw new Error(`HTTP ${response.status}`);
+    return journalSchema.parse(JSON.parse(response.body.toString()));
   };
-}
-
-async function boundedText(response: Response): Promise<string> {
-  const chunks: Buffer[] = [];
-  let length = 0;
-  for await (const chunk of response.body ?? []) {
-    length += chunk.length;
-    if (length > maxResponseBytes) throw new Error('the response is too large');
-    chunks.push(Buffer.from(chunk));
-  }
-  return Buffer.concat(chunks).toString('utf8');
 }
 
 /** Never rejects, so that an unreachable controller does not hide the other controllers' lines. */

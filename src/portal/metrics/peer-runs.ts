@@ -2,6 +2,7 @@
 
 import * as z from 'zod';
 import {HpchaError} from '../../base/core/error.ts';
+import {httpRequest, isSuccess} from '../../base/system/http-request.ts';
 import type {WebSettings} from '../settings.ts';
 
 export type PeerRun =
@@ -34,12 +35,15 @@ export function peerRuns(port: number, path: string): FetchPeerRun {
   return async ({address}, {id, verb, token}, signal) => {
     const where = `http://${address}:${port}${path}/runs/${id}${verb === 'cancel' ? '/cancel' : ''}?here=1`;
     try {
-      const response = await fetch(where, {
-        ...{method: verb === 'cancel' ? 'POST' : 'GET', headers: {authorization: `Bearer ${token}`}, redirect: 'error'},
-        signal: AbortSignal.any([signal, AbortSignal.timeout(peerMs)]),
+      const response = await httpRequest(where, {
+        method: verb === 'cancel' ? 'POST' : 'GET',
+        headers: {authorization: `Bearer ${token}`},
+        timeoutMs: peerMs,
+        maxBytes: 64 * 2 ** 20,
+        signal,
       });
-      const body: unknown = await response.json();
-      if (response.ok) return {kind: 'found', value: body};
+      const body: unknown = JSON.parse(response.body.toString());
+      if (isSuccess(response)) return {kind: 'found', value: body};
       const {error} = errorSchema.parse(body);
       if (error.code === 'run-unknown') return {kind: 'unknown'};
       if (error.code !== 'refused') return {kind: 'lost'};

@@ -1,6 +1,7 @@
 // Queries history from the local Prometheus. Clients choose a metric from the table and cannot supply PromQL.
 
 import * as z from 'zod';
+import {httpRequest} from '../../base/system/http-request.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {type Metric, metrics} from './metric-table.ts';
 
@@ -115,8 +116,8 @@ function metricNamed(name: string): Metric {
 
 async function queryPrometheus(url: URL, node: string): Promise<z.output<typeof responseSchema>> {
   try {
-    const response = await fetch(url, {signal: AbortSignal.timeout(timeoutMs)});
-    return responseSchema.parse(await response.json());
+    const {body} = await httpRequest(url, {timeoutMs});
+    return responseSchema.parse(JSON.parse(body.toString()));
   } catch (cause) {
     throw new WebRefusal(
       'history-away',

@@ -1,5 +1,6 @@
 // Fetches the cluster snapshot from the local realtime service.
 
+import {httpRequest, isSuccess} from '../../base/system/http-request.ts';
 import {decodeValue} from '../../base/text/json-codec.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {type InternalSnapshot, snapshotPath} from '../realtime/serve-internal.ts';
@@ -18,11 +19,13 @@ export function createSnapshotSource(node: string, port: number, now: () => numb
 
 async function fetchSnapshot(node: string, port: number): Promise<InternalSnapshot> {
   try {
-    const response = await fetch(`http://127.0.0.1:${port}${snapshotPath}`, {signal: AbortSignal.timeout(timeoutMs)});
-    const text = await response.text();
-    if (!response.ok) throw new Error(`HTTP ${response.status}`);
+    const response = await httpRequest(`http://127.0.0.1:${port}${snapshotPath}`, {
+      timeoutMs,
+      maxBytes: Number.POSITIVE_INFINITY,
+    });
+    if (!isSuccess(response)) throw new Error(`HTTP ${response.status}`);
     // The response comes from this same program on the local host.
-    return decodeValue(text) as InternalSnapshot;
+    return decodeValue(response.body.toString()) as InternalSnapshot;
   } catch (cause) {
     const why = cause instanceof Error ? cause.message : String(cause);
     throw new WebRefusal('live-away', {node, why}, {where: 'realtime', cause});

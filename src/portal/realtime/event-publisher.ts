@@ -2,7 +2,7 @@
 
 import {type HpchaError, toHpchaError} from '../../base/core/error.ts';
 import type {Judgement} from '../../base/core/verdict.ts';
-import {pauseUnlessAborted} from '../../engine/transport/deadlines.ts';
+import {sleep} from '../../base/system/sleep.ts';
 import {
   alarmingFindings,
   alertEvents,
@@ -56,7 +56,7 @@ export function startEventPublisher(deps: EventPublisherDeps): EventPublisher {
   const loop = async (): Promise<void> => {
     while (!abort.signal.aborted) {
       await keeper.round(abort.signal);
-      await pauseUnlessAborted(roundMs, abort.signal);
+      await sleep(roundMs, abort.signal);
     }
   };
   const ended = loop();
@@ -140,7 +140,7 @@ class Publisher {
       this.#squeue = this.#guarded('jobs', requested);
     }
     const enough = new AbortController();
-    const late = pauseUnlessAborted(roundMs, AbortSignal.any([signal, enough.signal])).then(() => 'late' as const);
+    const late = sleep(roundMs, AbortSignal.any([signal, enough.signal])).then(() => 'late' as const);
     const response = await Promise.race([this.#squeue, late]);
     enough.abort();
     if (response === 'late') return undefined;

@@ -1,10 +1,11 @@
 // Fetches a peer's readings from its realtime service over a keep-alive connection, with limits on time and size.
 
-import {Agent, request} from 'node:http';
+import {Agent} from 'node:http';
 import {HpchaError, isHpchaError} from '../../base/core/error.ts';
 import type {Text} from '../../base/core/message.ts';
 import type {Secret} from '../../base/core/secret.ts';
 import type {HostName} from '../../base/core/service.ts';
+import {HttpError, httpRequest} from '../../base/system/http-request.ts';
 import {t} from '../../base/text/phrases.ts';
 import type {Received} from './fold-updates.ts';
 import {signatureHeaders, signRequest, verifyResponse} from './peer-signatures.ts';
@@ -22,7 +23,6 @@ export type PeerClientDeps = {
 export const readingsPath = '/internal/readings';
 /** A powered-off controller sends no reset, and its peers must notice the outage before an operator does. */
 const timeoutMs = 2_500;
-const maxResponseBytes = 8 * 1024 * 1024;
 
 /** The connection to one peer. It remembers the last revision, so that only changes are transferred. */
 export class PeerClient {
@@ -69,46 +69,20 @@ export class PeerClient {
     }
   }
 
-  #get(path: string, headers: Record<string, string>, signal: AbortSignal) {
-    const {promise, resolve, reject} = Promise.withResolvers<{body: string; signature: unknown; status: number}>();
-    const late = AbortSignal.timeout(timeoutMs);
-    const requested = request({
-      host: this.peer.address,
-      port: this.#deps.port,
-      path,
-      headers,
-      agent: this.#agent,
-      signal: AbortSignal.any([signal, late]),
-    });
-    const fail = (error: Error): void =>
-      reject(
-        late.aborted
-          ? this.#error(
-              'timeout',
-              t('its realtime service did not respond within {seconds} s', {seconds: timeoutMs / 1000}),
-            )
-          : this.#error('unreachable', t('its realtime service is unreachable: {why}', {why: error.message})),
-      );
-    requested.on('error', fail);
-    requested.on('response', (response) => {
-      const chunks: Buffer[] = [];
-      let length = 0;
-      response.on('data', (chunk: Buffer) => {
-        length += chunk.length;
-        if (length > maxResponseBytes) response.destroy(new Error('the response is too large'));
-        else chunks.push(chunk);
-      });
-      response.on('error', fail);
-      response.on('end', () =>
-        resolve({
-          body: Buffer.concat(chunks).toString('utf8'),
-          signature: response.headers[signatureHeaders.signature],
-          status: response.statusCode ?? 0,
-        }),
-      );
-    });
-    requested.end();
-    return promise;
+  async #get(path: string, headers: Record<string, string>, signal: AbortSignal) {
+    const url = `http://${this.peer.address}:${this.#deps.port}${path}`;
+    try {
+      const response = await httpRequest(url, {headers, agent: this.#agent, timeoutMs, signal});
+      return {...response, body: response.body.toString(), signature: response.headers[signatureHeaders.signature]};
+    } catch (thrown) {
+      if (!(thrown instanceof HttpError)) throw thrown;
+      throw thrown.kind === 'timeout'
+        ? this.#error(
+            'timeout',
+            t('its realtime service did not respond within {seconds} s', {seconds: timeoutMs / 1000}),
+          )
+        : this.#error('unreachable', t('its realtime service is unreachable: {why}', {why: thrown.message}));
+    }
   }
 
   #error(code: HpchaError['code'], what: Text): HpchaError {

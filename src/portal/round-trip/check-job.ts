@@ -1,6 +1,6 @@
 // Submits a job, follows its events on the WebSocket and verifies its output.
 
-import {setTimeout as sleep} from 'node:timers/promises';
+import {retry} from '../../base/system/retry.ts';
 import {readText} from './check-files.ts';
 import type {Site} from './site-client.ts';
 import {type JobEventListener, receiveJobEvents} from './site-socket.ts';
@@ -96,19 +96,15 @@ async function cancelJob({visitor}: JobCheck, listener: JobEventListener, id: st
 /** Verifies the job's user, directory and output through the portal. A node without the account prints the UID. */
 async function checkOutput({visitor, folder, account, signal}: JobCheck, id: string): Promise<void> {
   const expected = 'written\n';
-  const ends = performance.now() + settleMs;
-  for (;;) {
-    const output = fieldOf((await visitor.expect(200, `/api/jobs/${id}/output`)).body, 'text');
-    const [who, where] = String(output).trim().split('\n');
-    if (where === folder && who !== undefined) {
-      if (who !== account && !/^\d+$/.test(who)) throw checkFailed(`job ${id}`, `ran as ${who}, not as ${account}`);
-      break;
-    }
-    // Another storage client wrote the file, so it may not be visible here yet.
-    if (performance.now() > ends)
-      throw checkFailed(`job ${id}`, `unexpected output: ${JSON.stringify(output).slice(0, 200)}`);
-    await sleep(500, undefined, {signal});
-  }
+  const readOutput = async (): Promise<string> =>
+    String(fieldOf((await visitor.expect(200, `/api/jobs/${id}/output`)).body, 'text')).trim();
+  const isComplete = (text: string): boolean => text.split('\n')[1] === folder;
+  // Another storage client wrote the file, so it may not be visible here yet.
+  const output = await retry(readOutput, {until: isComplete, pauseMs: 500, timeoutMs: settleMs, signal});
+  signal.throwIfAborted();
+  if (!isComplete(output)) throw checkFailed(`job ${id}`, `unexpected output: ${JSON.stringify(output).slice(0, 200)}`);
+  const [who = ''] = output.split('\n');
+  if (who !== account && !/^\d+$/.test(who)) throw checkFailed(`job ${id}`, `ran as ${who}, not as ${account}`);
   const made = await readText(visitor, `${folder}/made-by-the-job`);
   if (made !== expected) throw checkFailed(`job ${id}`, 'the file it wrote has unexpected content');
 }

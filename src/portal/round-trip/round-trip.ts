@@ -1,8 +1,8 @@
 // The end-to-end check of `test --test web`. It does what a browser does, from the TLS handshake to signing out.
 
-import {setTimeout as sleep} from 'node:timers/promises';
 import {toHpchaError} from '../../base/core/error.ts';
 import {webServices} from '../../base/core/web/services.ts';
+import {retry} from '../../base/system/retry.ts';
 import {cookieNames} from '../session/cookies.ts';
 import {inspectCertificate} from './certificate.ts';
 import {checkFiles, deleteFolder, firstRootOf, makeFolder} from './check-files.ts';
@@ -162,12 +162,14 @@ async function checkSession(visitor: Visitor, hasAccount: boolean): Promise<stri
 async function checkSignOut(site: Site, visitor: Visitor, signal: AbortSignal): Promise<string> {
   await visitor.expect(204, '/api/auth/logout', {method: 'POST'});
   const from = performance.now();
-  for (;;) {
-    const {status} = await requestSite(site, '/api/auth/me', {headers: {cookie: visitor.cookie}}, signal);
-    const tookMs = Math.round(performance.now() - from);
-    if (status === 401) return `the token was rejected after ${tookMs} ms`;
-    if (tookMs > endsWithinMs)
-      throw checkFailed('sign out', `the token is still accepted after ${tookMs} ms (${status})`);
-    await sleep(retryMs, undefined, {signal});
-  }
+  const {status} = await retry(() => requestSite(site, '/api/auth/me', {headers: {cookie: visitor.cookie}}, signal), {
+    until: (response) => response.status === 401,
+    pauseMs: retryMs,
+    timeoutMs: endsWithinMs,
+    signal,
+  });
+  signal.throwIfAborted();
+  const tookMs = Math.round(performance.now() - from);
+  if (status !== 401) throw checkFailed('sign out', `the token is still accepted after ${tookMs} ms (${status})`);
+  return `the token was rejected after ${tookMs} ms`;
 }

@@ -1,10 +1,11 @@
 // A minimal HTTPS client that talks to the portal at one address, as a browser would.
 
 import type {IncomingMessage} from 'node:http';
-import {type RequestOptions, request} from 'node:https';
+import type {RequestOptions} from 'node:https';
 import {isIP} from 'node:net';
 import {type ConnectionOptions, rootCertificates} from 'node:tls';
 import {HpchaError, isHpchaError} from '../../base/core/error.ts';
+import {httpRequest} from '../../base/system/http-request.ts';
 
 export type Site = {
   /** The address to connect to: the VIP or a controller's own address. */
@@ -31,10 +32,8 @@ export type SiteRequest = {
 };
 
 const responseTimeoutMs = 10_000;
-/** The largest response is a page's script. */
-const maxResponseBytes = 8 * 2 ** 20;
 
-/** Resolves for any HTTP status. Rejects with the HpchaError `unreachable`, `timeout` or `parse` (more than 8 MiB). */
+/** Resolves for any HTTP status. Rejects with the HpchaError `unreachable` or `timeout`. */
 export async function requestSite(
   site: Site,
   path: string,
@@ -43,15 +42,11 @@ export async function requestSite(
 ): Promise<SiteResponse> {
   const body = requested.text ?? (requested.json === undefined ? undefined : JSON.stringify(requested.json));
   const options = optionsOf(site, path, {...requested.headers, ...headersOf(requested, body)}, signal);
-  return new Promise((resolve, reject) => {
-    const fail = (error: unknown): void => reject(siteError(error, `${site.address}${path}`, options.signal));
-    const asking = request({...options, method: requested.method ?? 'GET'}, (response) => {
-      const {statusCode: status = 0, headers} = response;
-      textOf(response).then((text) => resolve({status, headers, body: text}), fail);
-    });
-    asking.once('error', fail);
-    asking.end(body);
+  const sent = {...options, method: requested.method ?? 'GET', body, timeoutMs: responseTimeoutMs};
+  const response = await httpRequest(`https://${site.address}:${site.port}`, sent).catch((thrown: unknown) => {
+    throw siteError(thrown, `${site.address}${path}`, options.signal);
   });
+  return {...response, body: response.body.toString()};
 }
 
 function headersOf({method, json}: SiteRequest, body: string | undefined): Readonly<Record<string, string | number>> {
@@ -59,18 +54,6 @@ function headersOf({method, json}: SiteRequest, body: string | undefined): Reado
   // Without a length, the tus server treats the body as unbounded (RFC 9112 §6.3).
   if (body === undefined) return method === 'POST' || method === 'PATCH' ? {'content-length': 0} : {};
   return {...type, 'content-length': Buffer.byteLength(body)};
-}
-
-async function textOf(response: IncomingMessage): Promise<string> {
-  const chunks: Buffer[] = [];
-  let length = 0;
-  for await (const chunk of response) {
-    const piece = Buffer.from(chunk);
-    length += piece.length;
-    if (length > maxResponseBytes) throw new HpchaError({code: 'parse', where: 'answer', what: 'larger than 8 MiB'});
-    chunks.push(piece);
-  }
-  return Buffer.concat(chunks).toString('utf8');
 }
 
 /** Builds the options of one request, which is aborted by `signal` or after ten seconds. */

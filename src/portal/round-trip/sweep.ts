@@ -2,9 +2,9 @@
 
 import {rmdir} from 'node:fs/promises';
 import path from 'node:path';
-import {setTimeout as sleep} from 'node:timers/promises';
 import {HpchaError, toHpchaError} from '../../base/core/error.ts';
 import {testAccount, testJobName, testWorkPrefix} from '../../base/core/web/test-account.ts';
+import {retry} from '../../base/system/retry.ts';
 import {pathOf, rootsOf} from '../files/path-rules.ts';
 import {openMount} from '../helpers/user/files/walk.ts';
 import type {UnixAccount} from '../helpers/user/unix-account.ts';
@@ -28,16 +28,14 @@ export async function sweepJobs({run, settings, account}: Sweep): Promise<void> 
   // The exit code is ignored, because there may be no jobs or they may just have finished. The queue is checked
   // instead.
   await run(slurm('scancel'), whose);
-  const ends = performance.now() + settleMs;
-  for (;;) {
-    const queue = await run(slurm('squeue'), ['--noheader', '--format=%i %T', ...whose]);
-    if (queue.code !== 0) throw failed('squeue', queue);
-    const left = queue.stdout.trim();
-    if (left === '') return;
-    if (performance.now() > ends)
-      throw new HpchaError({code: 'command', where: 'squeue', what: `jobs remain: ${left}`});
-    await sleep(500);
-  }
+  const queue = await retry(() => run(slurm('squeue'), ['--noheader', '--format=%i %T', ...whose]), {
+    until: ({code, stdout}) => code !== 0 || stdout.trim() === '',
+    pauseMs: 500,
+    timeoutMs: settleMs,
+  });
+  if (queue.code !== 0) throw failed('squeue', queue);
+  const left = queue.stdout.trim();
+  if (left !== '') throw new HpchaError({code: 'command', where: 'squeue', what: `jobs remain: ${left}`});
 }
 
 /**

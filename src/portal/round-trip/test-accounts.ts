@@ -1,9 +1,9 @@
 // Creates and removes the web test's Unix account. No other account is modified.
 
 import {readdir, readFile} from 'node:fs/promises';
-import {setTimeout as sleep} from 'node:timers/promises';
 import {HpchaError} from '../../base/core/error.ts';
 import {testAccount} from '../../base/core/web/test-account.ts';
+import {retry} from '../../base/system/retry.ts';
 import type {RunCommand} from './run-command.ts';
 
 const {name, uid, comment} = testAccount;
@@ -75,12 +75,12 @@ function refused(what: string): HpchaError {
 /** userdel(8) refuses an account in use, so its processes get SIGTERM and then SIGKILL. No other UID is affected. */
 async function endProcesses(): Promise<void> {
   const from = performance.now();
-  for (;;) {
+  const signalAll = async (): Promise<number> => {
     const pids = await processesOf(uid);
-    if (pids.length === 0 || performance.now() - from > endMs) return;
     for (const pid of pids) signalIfAlive(pid, performance.now() - from > endMs / 2 ? 'SIGKILL' : 'SIGTERM');
-    await sleep(100);
-  }
+    return pids.length;
+  };
+  await retry(signalAll, {until: (count) => count === 0, pauseMs: 100, timeoutMs: endMs});
 }
 
 async function processesOf(wanted: number): Promise<readonly number[]> {

@@ -7,11 +7,12 @@ import type {HostName} from '../../base/core/service.ts';
 import {isRunning} from '../../base/core/service.ts';
 import type {Snapshot} from '../../base/core/snapshot.ts';
 import {readingOf} from '../../base/core/snapshot.ts';
+import {retry} from '../../base/system/retry.ts';
+import {sleep} from '../../base/system/sleep.ts';
 import {controllersWith} from '../../engine/config/hosts.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {HostReader} from '../../engine/transport/host.ts';
 import {withAliases} from '../host-names.ts';
-import {pause} from '../pause.ts';
 import type {PerClusterProbeDefinition} from '../probe.ts';
 import {requiredOutput, resultsByName} from '../read-kit.ts';
 import * as catalogue from './commands.ts';
@@ -48,7 +49,7 @@ export const glusterVolumeProbe: PerClusterProbeDefinition<'glusterVolume'> = {
     const countDeadline = context.now() + Math.max(shortestCountMs, context.timeoutMs - returnMarginMs);
     const [files, own] = await Promise.all([
       reader.readAll([catalogue.glusterVolumeFilesCommand()], signal),
-      Promise.race([context.ownReports(), pause(reportsWaitMs(context.before), signal).then(() => null)]),
+      Promise.race([context.ownReports(), sleep(reportsWaitMs(context.before), signal).then(() => null)]),
     ]);
     const volumes = parseVolumeFiles(
       requiredOutput(resultsByName(files), catalogue.glusterVolumeFilesCommand(), reader.host).stdout,
@@ -93,11 +94,11 @@ async function readWithGlfsheal(
   countTimeoutMs: number,
   signal: AbortSignal,
 ): Promise<GlusterVolumeFacts | 'not-deployed'> {
-  const countTimeout = pause(Math.max(0, countTimeoutMs), signal).then(() => null);
+  const countTimeout = sleep(Math.max(0, countTimeoutMs), signal).then(() => null);
   const heal = Promise.race([readHealSummary(reader, config, signal), countTimeout]);
   // The code below may throw before it awaits this promise. Where it is awaited, its rejection is handled.
   heal.catch(() => undefined);
-  const early = await Promise.race([heal, pause(quickHealMs, signal).then(() => 'slow' as const)]);
+  const early = await Promise.race([heal, sleep(quickHealMs, signal).then(() => 'slow' as const)]);
   const healthy = early === 'slow' ? null : healthyVolumeFacts(volumes, early, reader, config);
   if (healthy !== null) return healthy;
   const byDaemon = await queryGlusterdWithRetry(reader, config, signal);
@@ -110,21 +111,15 @@ async function readWithGlfsheal(
 /** The heal summary of a healthy volume takes a tenth of this. */
 const quickHealMs = 800;
 
-async function queryGlusterdWithRetry(
+function queryGlusterdWithRetry(
   reader: HostReader,
   config: ClusterConfig,
   signal: AbortSignal,
 ): Promise<GlusterdReport | 'not-deployed'> {
-  for (let attempt = 1; ; attempt++) {
-    try {
-      return await queryGlusterd(reader, config, signal);
-    } catch (thrown) {
-      if (!isHpchaError(thrown) || thrown.code !== 'locked' || attempt === maxLockAttempts) throw thrown;
-      // Another client holds the pool-wide lock. Retry after a random delay
-      // (docs/development/services.md#gluster-thresholds).
-      await pause(60 + Math.random() * 140 * attempt, signal);
-    }
-  }
+  // Another client may hold the pool-wide lock (docs/development/services.md#gluster-thresholds).
+  const retryIf = (thrown: unknown): boolean => isHpchaError(thrown) && thrown.code === 'locked';
+  const pauses = {pauseMs: 80, maxPauseMs: 500, randomize: true};
+  return retry(() => queryGlusterd(reader, config, signal), {retryIf, attempts: maxLockAttempts, signal, ...pauses});
 }
 
 /** Controllers whose glusterd was last seen running come first. Otherwise the configured order applies. */

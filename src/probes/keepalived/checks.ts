@@ -2,10 +2,10 @@
 
 import type {Check, CheckResult} from '../../base/core/check.ts';
 import type {HostName} from '../../base/core/service.ts';
+import {sleep, throwIfCancelled} from '../../base/system/sleep.ts';
 import {t} from '../../base/text/phrases.ts';
 import type {CheckContext} from '../../engine/transport/host.ts';
 import {type CheckGroup, holds, listArg, no, numberArg, textArg} from '../check-group.ts';
-import {pause} from '../pause.ts';
 import {addressesCommand, vipNeighbourCommand, vrrpMaintenancePath, vrrpStatePath} from './commands.ts';
 import {parseAddresses, parseNeighbour} from './parse.ts';
 
@@ -56,7 +56,8 @@ async function staysWithOwner(context: CheckContext, args: Args, signal: AbortSi
     const seen = await ownedBy(context, args, signal);
     if (seen.holds !== 'yes')
       return {...seen, saw: t('sample {sample} of {count}: {saw}', {sample, count: wanted, saw: seen.saw})};
-    if (sample < wanted) await pause(betweenSamplesMs, signal);
+    if (sample < wanted) await sleep(betweenSamplesMs, signal);
+    throwIfCancelled(signal, 'probe');
   }
   return holds(
     true,

@@ -2,6 +2,7 @@
 
 import type {CheckResult} from '../../base/core/check.ts';
 import {concat} from '../../base/core/message.ts';
+import {retry} from '../../base/system/retry.ts';
 import {t} from '../../base/text/phrases.ts';
 import {committedSeqno} from '../../engine/cluster/galera-seqno.ts';
 import {tlsModeOf} from '../../engine/cluster/galera-tls.ts';
@@ -9,7 +10,6 @@ import {incomingHosts, inPrimary, zeroUuid} from '../../engine/cluster/mariadb.t
 import type {CheckContext, HostInspector} from '../../engine/transport/host.ts';
 import {type CheckGroup, holds, no, numberArg, textArg, unknown, yes} from '../check-group.ts';
 import {inspect} from '../host/checks.ts';
-import {pause} from '../pause.ts';
 import {
   datadir,
   galeraLinkedFilesCommand,
@@ -96,12 +96,12 @@ export const galeraChecks = {
     const other = textArg(args, 'with');
     const wanted = committedSeqno(await readGaleraStatus(context.inspector(other), signal));
     if (wanted === undefined) return unknown(t('{host} reports no seqno', {host: other}));
-    const deadline = performance.now() + catchUpTimeoutMs;
-    let own = committedSeqno(await statusOf(context, signal)) ?? -1n;
-    while (own < wanted && performance.now() < deadline) {
-      await pause(catchUpIntervalMs, signal);
-      own = committedSeqno(await statusOf(context, signal)) ?? -1n;
-    }
+    const own = await retry(async () => committedSeqno(await statusOf(context, signal)) ?? -1n, {
+      until: (seqno) => seqno >= wanted,
+      pauseMs: catchUpIntervalMs,
+      timeoutMs: catchUpTimeoutMs,
+      signal,
+    });
     const params = {host: context.host, own: String(own), other, wanted: String(wanted)};
     const seqnos = t('{host} has applied the changes up to seqno {own}, and {other} up to {wanted}', params);
     if (own >= wanted) return yes(seqnos);

@@ -4,8 +4,8 @@ import {HpchaError} from '../../base/core/error.ts';
 import type {SlurmFacts} from '../../base/core/facts/slurm.ts';
 import {isSharedFileSystem} from '../../base/core/file-systems.ts';
 import type {Text} from '../../base/core/message.ts';
+import {retry} from '../../base/system/retry.ts';
 import type {HostReader} from '../../engine/transport/host.ts';
-import {pause} from '../pause.ts';
 import {optionalOutput} from './command-results.ts';
 import {slurmClockCommand, slurmClusterNameFileCommand, slurmHeartbeatCommand} from './commands.ts';
 import {parseHeartbeat} from './parse.ts';
@@ -30,12 +30,12 @@ export async function readHeartbeat(
 ): Promise<HeartbeatFacts> {
   if (state === null || !state.startsWith('/'))
     return {heartbeat: null, heartbeatError: 'StateSaveLocation is unknown'};
-  let seen = await readHeartbeatOnce(reader, state, signal);
-  for (let round = 1; round < maxHeartbeatReads && seen.again; round += 1) {
-    await pause(betweenReadsMs, signal);
-    seen = await readHeartbeatOnce(reader, state, signal);
-  }
-  const {heartbeat, heartbeatError} = seen;
+  const {heartbeat, heartbeatError} = await retry(() => readHeartbeatOnce(reader, state, signal), {
+    until: ({again}) => !again,
+    attempts: maxHeartbeatReads,
+    pauseMs: betweenReadsMs,
+    signal,
+  });
   const isMissing = heartbeat === null && heartbeatError === null;
   // State on a local filesystem is not the shared state, whatever it contains.
   const hasState =

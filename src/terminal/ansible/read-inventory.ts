@@ -2,10 +2,10 @@
 // exactly what they mean to Ansible.
 
 import {readFile, stat} from 'node:fs/promises';
-import {execa} from 'execa';
 import * as z from 'zod';
 import {HpchaError} from '../../base/core/error.ts';
 import type {Text} from '../../base/core/message.ts';
+import {runProcess} from '../../base/system/run-process.ts';
 import {t} from '../../base/text/phrases.ts';
 import {unixText} from '../../engine/config/file-text.ts';
 import {property} from '../../engine/config/known-keys.ts';
@@ -66,14 +66,12 @@ function parseJson(text: string): unknown {
 }
 
 async function listWithAnsible(path: string, env: Readonly<Record<string, string | undefined>>): Promise<string> {
-  const result = await execa('ansible-inventory', ['--inventory', path, '--list'], {
+  const result = await runProcess(['ansible-inventory', '--inventory', path, '--list'], {
     // By default, Ansible skips a file that it cannot parse, and succeeds with the remaining hosts.
     env: {...env, LC_ALL: 'C.UTF-8', ANSIBLE_NOCOLOR: '1', ANSIBLE_INVENTORY_ANY_UNPARSED_IS_FAILED: 'true'},
     extendEnv: false,
-    stdin: 'ignore',
     maxBuffer: maxBytes,
     timeout: timeoutMs,
-    reject: false,
   });
   if (!result.failed) return result.stdout;
   if (result.code === 'ENOENT')

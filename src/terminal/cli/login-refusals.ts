@@ -1,9 +1,9 @@
 // Finds the hosts that are reachable but reject our SSH login.
 
-import {setTimeout as delay} from 'node:timers/promises';
 import {mapConcurrently} from '../../base/core/concurrency.ts';
 import {type HpchaError, isHpchaError} from '../../base/core/error.ts';
 import type {HostName} from '../../base/core/service.ts';
+import {sleep} from '../../base/system/sleep.ts';
 
 /** Resolves if the login succeeds. */
 type Ping = (host: HostName) => Promise<unknown>;
@@ -31,9 +31,7 @@ export async function findLoginRefusals(hosts: readonly HostName[], ping: Ping):
     else if (isRefusal(error) && error.where === host) found.push(error);
   });
   const done = new AbortController();
-  const late = firstLogin.promise.then(() => delay(graceMs, undefined, {signal: done.signal}));
-  // The timer is aborted through `done`, which is not a failure.
-  late.catch(() => undefined);
+  const late = firstLogin.promise.then(() => sleep(graceMs, done.signal));
   await Promise.race([Promise.all(attempts), late]);
   done.abort();
   return [...found];

@@ -1,6 +1,5 @@
 // Finds or builds the single executable of this version, which is sent to the controllers.
 
-import {spawn} from 'node:child_process';
 import {createHash} from 'node:crypto';
 import {accessSync, constants, existsSync, readFileSync, statSync} from 'node:fs';
 import {dirname, join} from 'node:path';
@@ -55,16 +54,10 @@ async function makeProgram(report?: (line: string) => void): Promise<Program> {
 }
 
 /** Resolves to null on success, otherwise to the end of the program's stderr. */
-function run(program: string, args: readonly string[]): Promise<string | null> {
-  return new Promise((resolve) => {
-    const child = spawn(program, [...args], {stdio: ['ignore', 'ignore', 'pipe'], timeout: makeTimeoutMs});
-    let stderr = '';
-    child.stderr.setEncoding('utf8').on('data', (text: string) => {
-      stderr = `${stderr}${text}`.slice(-2000);
-    });
-    child.once('error', (error) => resolve(error.message));
-    child.once('close', (code) => resolve(code === 0 ? null : stderr.trim().slice(-600) || `exit code ${code}`));
-  });
+async function run(program: string, args: readonly string[]): Promise<string | null> {
+  const {runProcess} = await import('../../base/system/run-process.ts');
+  const {failed, stderr, shortMessage = ''} = await runProcess([program, ...args], {timeout: makeTimeoutMs});
+  return failed ? stderr.trim().slice(-600) || shortMessage : null;
 }
 
 /**

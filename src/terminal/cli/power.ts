@@ -5,8 +5,8 @@ import type {ActionInput} from '../../base/core/action-form.ts';
 import {translate} from '../../base/core/message.ts';
 import {planHash} from '../../base/core/plan-hash.ts';
 import type {PowerState} from '../../base/core/power.ts';
+import {retry} from '../../base/system/retry.ts';
 import {t} from '../../base/text/phrases.ts';
-import {pauseUnlessAborted} from '../../engine/transport/deadlines.ts';
 import type {CliIo} from './io.ts';
 import {languageOf} from './language.ts';
 import type {CommandOptions} from './options.ts';
@@ -62,13 +62,13 @@ async function startSite(session: Session, invocation: Invocation): Promise<numb
 async function awaitStablePlan(session: Session, {request, options}: Invocation): Promise<void> {
   const {io} = session;
   io.stderr(`… ${translate(t('waiting for the services that start at boot'), languageOf(options, io.env))}\n`);
-  const deadline = performance.now() + settleTimeoutMs;
   let previous: string | undefined;
-  while (performance.now() < deadline && !io.signal.aborted) {
+  const isStable = async (): Promise<boolean> => {
     const {answer, holders} = await session.plan(request);
     const hash = answer.kind === 'refusal' || holders.length > 0 ? undefined : planHash(answer.plan);
-    if (hash !== undefined && hash === previous) return;
+    const isSame = hash !== undefined && hash === previous;
     previous = hash;
-    await pauseUnlessAborted(settleIntervalMs, io.signal);
-  }
+    return isSame;
+  };
+  await retry(isStable, {until: Boolean, pauseMs: settleIntervalMs, timeoutMs: settleTimeoutMs, signal: io.signal});
 }

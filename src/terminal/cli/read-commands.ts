@@ -1,10 +1,10 @@
 // Defines `status`, `health`, `doctor` and the default command, which opens the console or, without a terminal, runs
 // `status`.
 
-import {setTimeout as sleep} from 'node:timers/promises';
 import type {Command} from 'commander';
 import {Option} from 'commander';
 import {HpchaError} from '../../base/core/error.ts';
+import {sleep} from '../../base/system/sleep.ts';
 import {t} from '../../base/text/phrases/command-line.ts';
 import {findConfig} from '../../engine/config/find-config.ts';
 import {restAfterProbeMs} from '../../engine/monitor/probe-rest.ts';
@@ -103,21 +103,13 @@ async function readStatus(io: CliIo, options: CommandOptions): Promise<number> {
     let exitCode = await runStatus(deps, settings, 0);
     if (exitCode === 0) await keeper?.startKeeper(argv, io);
     let restMs = 0;
-    while (options.watch && (await pause(Math.max(refreshIntervalMs, restMs), io.signal))) {
+    while (options.watch && (await sleep(Math.max(refreshIntervalMs, restMs), io.signal))) {
       if (!options.json && !settings.oldJson) io.stdout('\n');
       const startedAt = performance.now();
       exitCode = await runStatus(deps, settings);
       restMs = restAfterProbeMs(performance.now() - startedAt);
     }
     return exitCode;
-  });
-}
-
-/** Resolves to false if the wait was cancelled. */
-async function pause(milliseconds: number, signal: AbortSignal): Promise<boolean> {
-  return sleep(milliseconds, true, {signal}).catch((thrown: unknown) => {
-    if (signal.aborted) return false;
-    throw thrown;
   });
 }
 

@@ -3,9 +3,9 @@
 import {expect} from 'vitest';
 import type {ActionInput} from '../../../src/base/core/action-form.ts';
 import type {SecretValues} from '../../../src/base/core/secret.ts';
+import {systemClock} from '../../../src/base/system/clock.ts';
 import {loadConfig} from '../../../src/engine/config/load.ts';
 import {probeAndPlan} from '../../../src/engine/operate/plan-action.ts';
-import {systemClock} from '../../../src/engine/runner/clock.ts';
 import {executePlan} from '../../../src/engine/runner/execute-plan.ts';
 import type {ApplyContext} from '../../../src/engine/runner/operations/contract.ts';
 import {makePermit} from '../../../src/engine/runner/permit.ts';

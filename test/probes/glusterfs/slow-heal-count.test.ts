@@ -2,8 +2,8 @@
 
 import {readFileSync} from 'node:fs';
 import {afterEach, beforeEach, expect, it, vi} from 'vitest';
+import {sleep, throwIfCancelled} from '../../../src/base/system/sleep.ts';
 import {readTwice} from '../../../src/engine/monitor/read-twice.ts';
-import {pause} from '../../../src/probes/pause.ts';
 import {labConfig} from '../../support/lab-config.ts';
 import {replay} from '../../support/transcript.ts';
 import {codesOf} from '../support/readings.ts';
@@ -38,7 +38,7 @@ async function statusIfCountTakes(countMs: number) {
     const read = async (command, signal) => {
       const output = await reader.read(command, signal);
       if (command.name !== 'gluster-heal-summary') return output;
-      await pause(countMs, signal);
+      await sleep(countMs, signal).then(() => throwIfCancelled(signal, 'probe'));
       return {...output, stdout: output.stdout.replaceAll(/(NumberOfEntries|InHealPending)>0</g, '$1>7<')};
     };
     return {reader: {...reader, read}};

@@ -1,28 +1,23 @@
 // HTTPS requests between controllers, authenticated in both directions by the cluster's own CA.
 
 import {once} from 'node:events';
-import {Agent, createServer, request} from 'node:https';
+import {Agent, createServer} from 'node:https';
 import {buffer} from 'node:stream/consumers';
+import {httpRequest} from '../../../base/system/http-request.ts';
 import {errorText} from '../runtime.ts';
 import type {Credentials, HttpClient, HttpHandler} from './system.ts';
 
 export function createHttpsClient(credentials: Credentials): HttpClient {
   const agent = new Agent({...credentials, keepAlive: true, maxFreeSockets: 4});
   return ({address, port, method, path, body, timeoutMs}) =>
-    new Promise((resolve, reject) => {
-      const fail = (error: Error): void => {
-        const reason = error.name === 'AbortError' ? 'timed out' : error.message;
-        reject(new Error(`${address}:${port}: ${reason}`, {cause: error}));
-      };
-      const options = {agent, host: address, port, method, path, signal: AbortSignal.timeout(timeoutMs)};
-      const sent = request(options, (response) => {
-        const chunks: Buffer[] = [];
-        response.on('data', (chunk: Buffer) => chunks.push(chunk));
-        response.on('error', fail);
-        response.on('end', () => resolve({status: response.statusCode ?? 0, body: Buffer.concat(chunks)}));
-      });
-      sent.on('error', fail);
-      sent.end(body);
+    httpRequest(`https://${address}:${port}${path}`, {
+      agent,
+      method,
+      body,
+      timeoutMs,
+      maxBytes: Number.POSITIVE_INFINITY,
+    }).catch((cause: unknown) => {
+      throw new Error(`${address}:${port}: ${errorText(cause)}`, {cause});
     });
 }
 

@@ -10,8 +10,8 @@ import {dirname} from 'node:path';
 import {createInterface} from 'node:readline';
 import {promisify} from 'node:util';
 import {gunzip, gzip} from 'node:zlib';
-import {execa} from 'execa';
 import {keepHeapSmall} from '../../../base/system/keep-heap-small.ts';
+import {runProcess} from '../../../base/system/run-process.ts';
 import {writeDurably} from '../../../base/system/write-durably.ts';
 import {createChangeLogger, errorText} from '../runtime.ts';
 import {createHttpsClient, serveHttps} from './https.ts';
@@ -33,7 +33,7 @@ export const linux: System = {
   httpsClient: createHttpsClient,
   serveHttps,
   acceptsConnection,
-  run: (program, args, options = {}) => execa(program, args, options),
+  run: (program, args, options = {}) => runProcess([program, ...args], {reject: true, ...options}),
   startDaemon,
   onSignal(name, listener) {
     process.on(name, listener);

@@ -10,9 +10,9 @@ import type {PlanResult} from '../../../base/core/plan.ts';
 import type {RunEventBody} from '../../../base/core/run-event.ts';
 import type {SecretValues} from '../../../base/core/secret.ts';
 import type {HostName} from '../../../base/core/service.ts';
+import type {Clock} from '../../../base/system/clock.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {HostConnection} from '../../transport/host.ts';
-import type {Clock} from '../clock.ts';
 
 /** Powers a controller off and on. */
 export type Power = {

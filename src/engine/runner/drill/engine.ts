@@ -9,6 +9,7 @@ import type {DrillReport} from '../../../base/core/drill/report.ts';
 import {HpchaError, toHpchaError} from '../../../base/core/error.ts';
 import type {Finding} from '../../../base/core/finding.ts';
 import {concat} from '../../../base/core/message.ts';
+import {sleep} from '../../../base/system/sleep.ts';
 import {t} from '../../../base/text/phrases.ts';
 import {AttemptLog} from './attempt-log.ts';
 import {AttemptRecorder} from './attempt-recorder.ts';
@@ -25,7 +26,6 @@ import {type ControllerObserver, watchFromController} from './observers.ts';
 import {checkPreflight} from './preflight.ts';
 import {waitUntilHealed} from './recovery-wait.ts';
 import {redisLocations} from './redis-canary.ts';
-import {pause} from './stream.ts';
 import {StreamStability} from './stream-stability.ts';
 
 /**
@@ -130,7 +130,7 @@ class Drill {
     const stop = this.#stopWatching.signal;
     const ticks = async (): Promise<void> => {
       while (!stop.aborted) {
-        await pause(1_000, stop);
+        await sleep(1_000, stop);
         const elapsedMs = Math.round(this.#watch.now());
         this.#deps.emit({type: 'drill-tick', step: this.#deps.step, elapsedMs, streams: this.#watch.tick()});
       }
@@ -164,7 +164,7 @@ class Drill {
     let nextStatusAt = injectAt + firstStatusDelayMs;
     let statusRead: Promise<void> | null = null;
     for (;;) {
-      await pause(250, this.#signal);
+      await sleep(250, this.#signal);
       this.#throwIfStopped();
       const since = this.#watch.now() - injectAt;
       if (statusRead === null && this.#watch.now() >= nextStatusAt) {
@@ -223,7 +223,7 @@ class Drill {
     this.#enterState('heal');
     const startedAt = this.#watch.now();
     for (;;) {
-      await pause(500, this.#signal);
+      await sleep(500, this.#signal);
       const since = this.#watch.now() - startedAt;
       if (since >= failbackWatchMs.stable && this.#stability.isStable) break;
       if (since >= failbackWatchMs.answering && this.#stability.isAnswering) break;

@@ -5,11 +5,11 @@ import {script} from '../../../base/core/argv.ts';
 import type {DrillSpec} from '../../../base/core/drill/drill.ts';
 import {HpchaError, toHpchaError} from '../../../base/core/error.ts';
 import type {HostName} from '../../../base/core/service.ts';
+import {retry} from '../../../base/system/retry.ts';
 import {t} from '../../../base/text/phrases.ts';
 import {commandFailed} from '../operations/contract.ts';
 import {armDeadMan, restoreHost} from './dead-man.ts';
 import type {DrillDeps, Power} from './drill-deps.ts';
-import {pause} from './stream.ts';
 
 /** The hosts whose fault must be undone, either by the Runner or by a dead-man timer. */
 export type Armed = {readonly scripted: readonly HostName[]; readonly powered: readonly PoweredOff[]};
@@ -83,10 +83,10 @@ export async function restore(spec: DrillSpec, deps: DrillDeps, armed: Armed | n
   const until = performance.now() + spec.ttlSeconds * 1_000 + afterDeadManMs;
   await Promise.all([
     ...armed.scripted.map((host) =>
-      retryUntil(() => restoreHost(host, deps, AbortSignal.timeout(150_000)), deps, until),
+      retryUndo(() => restoreHost(host, deps, AbortSignal.timeout(150_000)), deps, until),
     ),
     ...armed.powered.map(({host, disarm}) =>
-      retryUntil(
+      retryUndo(
         async () => {
           await deps.support.power?.on(host);
           await disarm();
@@ -98,16 +98,13 @@ export async function restore(spec: DrillSpec, deps: DrillDeps, armed: Armed | n
   ]);
 }
 
-async function retryUntil(attempt: () => Promise<void>, deps: DrillDeps, until: number): Promise<void> {
-  for (;;) {
-    try {
-      return await attempt();
-    } catch (thrown) {
-      if (performance.now() > until) throw thrown;
-      deps.progress(t('undoing the fault failed, retrying: {why}', {why: toHpchaError(thrown, 'drill').text}));
-      await pause(2_000, AbortSignal.timeout(60_000));
-    }
-  }
+function retryUndo(attempt: () => Promise<void>, deps: DrillDeps, until: number): Promise<void> {
+  const retryIf = (thrown: unknown): boolean => {
+    if (performance.now() > until) return false;
+    deps.progress(t('undoing the fault failed, retrying: {why}', {why: toHpchaError(thrown, 'drill').text}));
+    return true;
+  };
+  return retry(attempt, {retryIf, pauseMs: 2_000});
 }
 
 function requirePowerControl(spec: DrillSpec, deps: DrillDeps): Power {

@@ -1,10 +1,11 @@
 // The canaries for the VIP and the web services. Their attempts overlap, so that a hanging attempt cannot hide that the
 // service has already recovered.
 
-import {request} from 'node:https';
 import {connect} from 'node:net';
 import type {AttemptResult} from '../../../base/core/drill/attempt.ts';
-import {type Pace, pause, type RecordedAttempt} from './stream.ts';
+import {type HttpError, httpRequest} from '../../../base/system/http-request.ts';
+import {sleep} from '../../../base/system/sleep.ts';
+import type {Pace, RecordedAttempt} from './stream.ts';
 
 export type AttemptEnd = {readonly result: AttemptResult; readonly why?: string};
 
@@ -24,7 +25,7 @@ export async function runOverlapping(
   const startedAt = performance.now();
   for (let seq = 1; !stop.aborted; seq += 1) {
     overlappingAttempt(connect, timeoutMs, (ending, from) => record({seq, from, to: performance.now(), ...ending}));
-    await pause(startedAt + seq * periodMs - performance.now(), stop);
+    await sleep(startedAt + seq * periodMs - performance.now(), stop);
   }
 }
 
@@ -94,19 +95,18 @@ export async function runWebCanary(
   return runOverlapping(
     (end) => {
       // The certificate is not validated here. `test --test web` checks it.
-      const outgoing = request(
-        {host: address, port, path: healthPath, agent: false, rejectUnauthorized: false},
-        (response) => {
-          const {statusCode: status = 0} = response;
-          response.resume();
-          end(status === 200 ? {result: 'ok'} : {result: 'fail', why: String(status)});
-        },
+      const abandoned = new AbortController();
+      const options = {
+        agent: false,
+        rejectUnauthorized: false,
+        timeoutMs: 2 * pace.timeoutMs,
+        signal: abandoned.signal,
+      };
+      httpRequest(`https://${address}:${port}${healthPath}`, options).then(
+        ({status}) => end(status === 200 ? {result: 'ok'} : {result: 'fail', why: String(status)}),
+        ({code = 'error'}: HttpError) => end({result: 'fail', why: code}),
       );
-      outgoing.on('error', (error: Error & {readonly code?: string}) => {
-        end({result: 'fail', why: error.code ?? 'error'});
-      });
-      outgoing.end();
-      return () => void outgoing.destroy();
+      return () => abandoned.abort();
     },
     pace,
     record,

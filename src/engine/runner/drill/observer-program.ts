@@ -1,11 +1,11 @@
 // The second observer of a drill. It is this program, started on a controller as `__vantage`, and runs the same
 // canaries as the Runner directly over the network.
 
-import {execFile} from 'node:child_process';
 import {mkdir, open} from 'node:fs/promises';
 import {dirname, join} from 'node:path';
 import {HpchaError} from '../../../base/core/error.ts';
 import {Secret} from '../../../base/core/secret.ts';
+import {runProcess} from '../../../base/system/run-process.ts';
 import {RedisClient} from '../../transport/redis.ts';
 import {mariadbPort, mariadbSocket, SqlClient} from '../../transport/sql.ts';
 import {AttemptLog} from './attempt-log.ts';
@@ -133,14 +133,10 @@ async function fileCanary(directory: string): Promise<Canary> {
   return {write: (seq, signal) => runCommand(fileArgv(directory, seq), signal), close: () => undefined};
 }
 
-function runCommand([program, ...args]: readonly [string, ...string[]], signal: AbortSignal): Promise<void> {
-  return new Promise((resolve, reject) => {
-    execFile(program, args, {signal}, (error) => {
-      if (error === null) return resolve();
-      const programCode = `exit code ${String(error.code)}`;
-      reject(new HpchaError({code: 'command', where: program, what: `ended with ${programCode}`, programCode}));
-    });
-  });
+async function runCommand(argv: readonly [string, ...string[]], signal: AbortSignal): Promise<void> {
+  const {failed, exitCode, code} = await runProcess(argv, {cancelSignal: signal});
+  const programCode = `exit code ${exitCode ?? code}`;
+  if (failed) throw new HpchaError({code: 'command', where: argv[0], what: `ended with ${programCode}`, programCode});
 }
 
 /**

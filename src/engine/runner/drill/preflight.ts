@@ -4,11 +4,11 @@
 import type {DrillSpec} from '../../../base/core/drill/drill.ts';
 import {HpchaError} from '../../../base/core/error.ts';
 import type {Text} from '../../../base/core/message.ts';
+import {sleep} from '../../../base/system/sleep.ts';
 import {t} from '../../../base/text/phrases.ts';
 import {describeProblem, isHealthy} from './cluster-health.ts';
 import {lastDrillAge} from './dead-man.ts';
 import type {DrillDeps} from './drill-deps.ts';
-import {pause} from './stream.ts';
 
 /**
  * The minimum number of seconds between two drills (docs/development/services.md#cooldowns). A lab has no users to
@@ -36,7 +36,7 @@ export async function checkPreflight(spec: DrillSpec, deps: DrillDeps, signal: A
     if (performance.now() - startedAt > spec.waits.preflightMs + healthWaitMs) {
       throw preflightError(spec, t('a drill needs a healthy cluster: {why}', {why: describeProblem(judged, deps)}));
     }
-    await pause(Math.min(5_000, Math.max(500, spec.waits.preflightMs / 10)), signal);
+    await sleep(Math.min(5_000, Math.max(500, spec.waits.preflightMs / 10)), signal);
   }
 }
 
@@ -47,7 +47,7 @@ async function enforceCooldown(spec: DrillSpec, deps: DrillDeps, signal: AbortSi
     const age = await lastDrillAge(hostname, deps, signal);
     if (age === null || age >= wait) continue;
     const left = wait - age;
-    if (config.lab) await pause(left * 1000, signal);
+    if (config.lab) await sleep(left * 1000, signal);
     else
       throw preflightError(
         spec,

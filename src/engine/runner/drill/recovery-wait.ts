@@ -4,12 +4,12 @@ import type {DrillSpec} from '../../../base/core/drill/drill.ts';
 import {toHpchaError} from '../../../base/core/error.ts';
 import type {Finding} from '../../../base/core/finding.ts';
 import {concat, joinTexts, type Text} from '../../../base/core/message.ts';
+import {sleep} from '../../../base/system/sleep.ts';
 import {findingPhrase} from '../../../base/text/findings.ts';
 import {t} from '../../../base/text/phrases.ts';
 import {describeProblem, findingsNeedingOperator, isHealthy} from './cluster-health.ts';
 import type {ClusterStatus, DrillDeps} from './drill-deps.ts';
 import type {Impact} from './impact.ts';
-import {pause} from './stream.ts';
 
 /** The cluster counts as recovered after this many consecutive healthy status checks. */
 const requiredHealthyChecks = 2;
@@ -44,7 +44,7 @@ export async function waitUntilHealed(
       if (healthy >= requiredHealthyChecks) return {greenAt: first, findings: operatorTaskFindings(spec, left)};
       problem = describeProblem(judged, deps);
     }
-    await pause(1_000, signal);
+    await sleep(1_000, signal);
   }
   const params = {drill: spec.drill, seconds: Math.round(spec.waits.healMs / 1000), what: problem};
   return {greenAt: null, findings: [{code: 'DrillNotHealed', level: 'critical', where: spec.target, params}]};

@@ -3,10 +3,10 @@
 import type {DrillSpec, StreamSpec} from '../../../base/core/drill/drill.ts';
 import {isAnswering} from '../../../base/core/drill/measure.ts';
 import {HpchaError} from '../../../base/core/error.ts';
+import {sleep} from '../../../base/system/sleep.ts';
 import {t} from '../../../base/text/phrases.ts';
 import type {AttemptRecorder} from './attempt-recorder.ts';
 import type {DrillDeps} from './drill-deps.ts';
-import {pause} from './stream.ts';
 
 /**
  * A stream without any acknowledgement is excluded after `excludeAfter`, if another stream of its service works. The
@@ -55,7 +55,7 @@ export class StreamStability {
     const {baselineMs} = this.#spec.waits;
     const startedAt = this.#watch.now();
     for (;;) {
-      await pause(250, signal);
+      await sleep(250, signal);
       throwIfStopped();
       const since = this.#watch.now() - startedAt;
       const unstableIds = this.#watch.unstable(this.streams);

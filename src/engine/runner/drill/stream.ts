@@ -1,9 +1,8 @@
 // Runs one canary stream: sequential attempts at a fixed interval, each recorded before the next one starts.
 
-import {setImmediate} from 'node:timers/promises';
 import type {AttemptResult} from '../../../base/core/drill/attempt.ts';
 import {isHpchaError} from '../../../base/core/error.ts';
-import {pauseUnlessAborted} from '../../transport/deadlines.ts';
+import {sleep} from '../../../base/system/sleep.ts';
 
 /** `write` resolves if write number `seq` was acknowledged, and rejects otherwise. */
 export type Canary = {
@@ -36,7 +35,7 @@ export async function runStream(
     const from = performance.now();
     const outcome = await attempt(canary, seq, timeoutMs, stop);
     record({seq, from, to: performance.now(), ...outcome});
-    await pause(from + periodMs - performance.now(), stop);
+    await sleep(from + periodMs - performance.now(), stop);
   }
   canary.close();
 }
@@ -64,8 +63,4 @@ function classify(thrown: unknown): Outcome {
   if (thrown.code === 'missing') return {result: 'fail', why: 'refused'};
   if (thrown.code === 'command') return {result: 'fail', why: thrown.programCode ?? 'error'};
   return {result: 'info', why: thrown.code};
-}
-
-export function pause(ms: number, signal: AbortSignal): Promise<void> {
-  return ms <= 0 || signal.aborted ? setImmediate() : pauseUnlessAborted(ms, signal);
 }

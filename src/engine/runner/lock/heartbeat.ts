@@ -1,8 +1,8 @@
 // Sends a heartbeat for the cluster lock every five seconds, and tracks whether the run still holds the lock.
 
 import type {Text} from '../../../base/core/message.ts';
+import type {Clock} from '../../../base/system/clock.ts';
 import {t} from '../../../base/text/phrases.ts';
-import type {Clock} from '../clock.ts';
 import type {StopReasons} from '../stop-reasons.ts';
 import type {ClusterLock} from './cluster-lock.ts';
 import {unresponsiveAfterSeconds} from './read-locks.ts';

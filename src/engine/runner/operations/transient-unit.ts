@@ -5,8 +5,8 @@ import {programText} from '../../../assets.ts';
 import {script} from '../../../base/core/argv.ts';
 import {HpchaError, isHpchaError, isNoResponse} from '../../../base/core/error.ts';
 import type {Text} from '../../../base/core/message.ts';
+import {sleep} from '../../../base/system/sleep.ts';
 import {t} from '../../../base/text/phrases.ts';
-import {pauseUnlessAborted} from '../../transport/deadlines.ts';
 import {type ApplyContext, lastLines, runOrThrow} from './contract.ts';
 
 /** The files are in /run, so that a reboot removes them together with the job. */
@@ -75,7 +75,7 @@ async function inspectJob(id: string, context: ApplyContext, deadline: number, s
     // The job continues without the Runner, so a lost connection only requires reconnecting.
     const isConnectionError = isHpchaError(thrown) && isNoResponse(thrown.code);
     if (!isConnectionError || signal.aborted || performance.now() >= deadline) throw thrown;
-    await pauseUnlessAborted(1000, signal);
+    await sleep(1000, signal);
     return {kind: 'running', tail: t('connection lost, reconnecting')};
   }
 }

@@ -5,8 +5,8 @@ import {join} from 'node:path';
 import {hasKorean, isRecord, jsonOrUndefined, parseStored} from '../../../base/core/json.ts';
 import {unpackPlan} from '../../../base/core/plan-packing.ts';
 import type {RunEvent} from '../../../base/core/run-event.ts';
+import type {Clock} from '../../../base/system/clock.ts';
 import {parseAnyStored} from '../../../base/text/stored.ts';
-import type {Clock} from '../clock.ts';
 import {runDirectory} from './run-directory.ts';
 import {readMeta, runState} from './run-meta.ts';
 

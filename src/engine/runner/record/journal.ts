@@ -8,7 +8,7 @@ import {storedJson} from '../../../base/core/json.ts';
 import {mapText} from '../../../base/core/message.ts';
 import {isLarge, packPlan} from '../../../base/core/plan-packing.ts';
 import type {RunEvent, RunEventBody} from '../../../base/core/run-event.ts';
-import type {Clock} from '../clock.ts';
+import type {Clock} from '../../../base/system/clock.ts';
 import type {Redact} from './redact.ts';
 
 export type Journal = {

@@ -1,13 +1,14 @@
 // A run's meta.json says who started what and when, in which process, and with which result. Runs can be listed without
 // reading their logs.
 
-import {readFile, rename, writeFile} from 'node:fs/promises';
+import {readFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import * as z from 'zod';
 import {HpchaError} from '../../../base/core/error.ts';
 import {jsonOrUndefined, storedJson} from '../../../base/core/json.ts';
 import {isText, type Text} from '../../../base/core/message.ts';
 import {systemCode} from '../../../base/core/system-code.ts';
+import {writeDurably} from '../../../base/system/write-durably.ts';
 import {t} from '../../../base/text/phrases.ts';
 import {parseAnyStored} from '../../../base/text/stored.ts';
 import {removeRun, runDirectory, runIds} from './run-directory.ts';
@@ -39,8 +40,7 @@ export type RunState = 'running' | 'ended' | 'gone';
 
 export async function writeMeta(state: string, meta: RunMeta): Promise<void> {
   const path = join(runDirectory(state, meta.runId), 'meta.json');
-  await writeFile(`${path}.new`, `${storedJson(meta)}\n`, {mode: 0o600, flush: true});
-  await rename(`${path}.new`, path);
+  await writeDurably(path, `${storedJson(meta)}\n`);
 }
 
 /**

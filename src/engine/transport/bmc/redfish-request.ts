@@ -1,8 +1,8 @@
 // Sends one HTTPS request to a Redfish service.
 
 import {readFile} from 'node:fs/promises';
-import type {IncomingMessage} from 'node:http';
 import {type HpchaError, isHpchaError} from '../../../base/core/error.ts';
+import {HttpError, type HttpResponse, httpRequest} from '../../../base/system/http-request.ts';
 import {t} from '../../../base/text/phrases.ts';
 import type {BmcSettings} from '../../config/power.ts';
 import {abortError, messageOf} from '../errors.ts';
@@ -21,8 +21,8 @@ export async function redfishRequest(
   const timeout = AbortSignal.timeout(bmcTimeoutMs);
   try {
     const response = await sendFollowingRedirects(settings, path, body, AbortSignal.any([signal, timeout]));
-    const text = await readBody(settings.host, response);
-    const status = response.statusCode ?? 0;
+    const text = response.body.toString();
+    const {status} = response;
     if (status === 401) throw bmcError(settings.host, 'auth', t('the user name or the password was rejected'));
     if (status >= 300) throw bmcError(settings.host, 'command', `HTTP ${status} ${quoteOutput(text)}`);
     return body === undefined ? JSON.parse(text) : undefined;
@@ -39,14 +39,13 @@ async function sendFollowingRedirects(
   path: string,
   body: object | undefined,
   signal: AbortSignal,
-): Promise<IncomingMessage> {
+): Promise<HttpResponse> {
   const {origin} = new URL(`https://${settings.address}:${settings.port ?? 443}`);
   let url = new URL(path, origin);
   for (let redirects = 0; url.origin === origin && redirects <= maxRedirects; redirects += 1) {
     const response = await send(settings, url, body, signal);
     const {location} = response.headers;
-    if (location === undefined || ![301, 302, 307, 308].includes(response.statusCode ?? 0)) return response;
-    response.destroy();
+    if (location === undefined || ![301, 302, 307, 308].includes(response.status)) return response;
     url = new URL(location, url);
   }
   throw bmcError(settings.host, 'command', t('the link to {url} was not followed', {url: quoteOutput(url.href)}));
@@ -57,35 +56,25 @@ async function send(
   url: URL,
   body: object | undefined,
   signal: AbortSignal,
-): Promise<IncomingMessage> {
-  const {request} = await import('node:https');
-  const options = {
+): Promise<HttpResponse> {
+  return httpRequest(url, {
     method: body === undefined ? 'GET' : 'POST',
     auth: `${user}:${password?.reveal()}`,
     headers: {accept: 'application/json', ...(body && {'content-type': 'application/json'})},
     rejectUnauthorized: verify_certificate,
     ...(ca_file !== undefined && {ca: await readFile(ca_file)}),
     agent: false,
+    body: body && JSON.stringify(body),
+    maxBytes: maxResponseBytes,
+    timeoutMs: bmcTimeoutMs,
     signal,
-  };
-  return new Promise((resolve, reject) => {
-    request(url, options, resolve)
-      .on('error', reject)
-      .end(body && JSON.stringify(body));
   });
-}
-
-async function readBody(host: string, response: IncomingMessage): Promise<string> {
-  let text = '';
-  for await (const chunk of response.setEncoding('utf8')) {
-    text += String(chunk);
-    if (text.length > maxResponseBytes) throw bmcError(host, 'parse', t('the response exceeds 1 MiB'));
-  }
-  return text;
 }
 
 function describeFailure(host: string, thrown: unknown): HpchaError {
   if (thrown instanceof SyntaxError) return bmcError(host, 'parse', t('the response is not JSON'));
+  if (thrown instanceof HttpError && thrown.kind === 'too-large')
+    return bmcError(host, 'parse', t('the response exceeds 1 MiB'));
   const message = quoteOutput(messageOf(thrown));
   if (!/certificate/i.test(message)) return bmcError(host, 'unreachable', message);
   // Node appends advice about its own command line.

@@ -23,13 +23,13 @@ export type ClientResult = {
 };
 
 export async function runClient(call: ClientCall, signal: AbortSignal): Promise<ClientResult> {
-  const {execa} = await import('execa');
+  const {runProcess} = await import('../../../base/system/run-process.ts');
   const {host, input = ''} = call;
-  const [program, ...args] = call.argv;
+  const [program] = call.argv;
   // Fence agents are installed in /usr/sbin, which is not in the PATH of ordinary users.
   const env = {PATH: `${process.env['PATH'] ?? '/usr/bin'}:/usr/sbin`, LC_ALL: 'C', ...call.env};
   const limits = {timeout: bmcTimeoutMs, cancelSignal: signal, killSignal: 'SIGKILL', maxBuffer: 65_536} as const;
-  const result = await execa(program, args, {env, input, reject: false, ...limits});
+  const result = await runProcess(call.argv, {env, input, ...limits});
   if (result.code === 'ENOENT')
     throw bmcError(
       host,

@@ -6,8 +6,8 @@ import type {Text} from '../../../base/core/message.ts';
 import type {ReadCommand} from '../../../base/core/read-command.ts';
 import type {HostName} from '../../../base/core/service.ts';
 import {JsonLines, writeLine} from '../../../base/system/json-lines.ts';
+import {sleep} from '../../../base/system/sleep.ts';
 import {t} from '../../../base/text/phrases.ts';
-import {pauseUnlessAborted} from '../../../engine/transport/deadlines.ts';
 import type {HostConnection, HostReader, Output, ReadResult, StreamSink} from '../../../engine/transport/host.ts';
 import {maxResponseBytes, type ReadRequest, type ReadResponse} from './look-protocol.ts';
 
@@ -85,7 +85,7 @@ async function follow(
     const error = await helper.stream({ask: 'follow', argv: [...command.argv]}, sink, signal);
     if (signal.aborted) return;
     sink.onState({kind: 'lost', error, retryMs});
-    await pauseUnlessAborted(retryMs, signal);
+    await sleep(retryMs, signal);
   }
 }
 

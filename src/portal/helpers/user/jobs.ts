@@ -1,10 +1,10 @@
 // Handles job requests as the user's Unix account: listing, submitting, controlling, and reading output.
 
-import {setTimeout as sleep} from 'node:timers/promises';
 import type {Job} from '../../../base/core/job.ts';
 import {readPartitions} from '../../../base/core/slurm/partitions.ts';
 import {jobsOf, pickJob} from '../../../base/core/slurm/pick-job.ts';
 import {isHeld, jobToControl, parseJobId, type SlurmJobId, tasksToQuery} from '../../../base/core/slurm-job.ts';
+import {retry} from '../../../base/system/retry.ts';
 import {WebRefusal} from '../../app/web-refusal.ts';
 import {pathOf} from '../../files/path-rules.ts';
 import {CachedEnded} from '../../jobs/ended-jobs-cache.ts';
@@ -131,16 +131,17 @@ async function waitingTasks(run: SlurmRun, job: string): Promise<SlurmJobId | nu
 }
 
 async function settled(run: SlurmRun, before: Job, target: SlurmJobId, order: JobControl): Promise<Job> {
-  const until = performance.now() + settleMs;
-  for (;;) {
-    // Check every row, because an array with pending and running tasks has several.
-    const rows = jobsOf((await queryActiveJobs(run, {job: tasksToQuery(target)})).jobs, target);
-    const open = rows.find((job) => !holds(job, order, target));
-    if (open === undefined) return pickJob(rows, target) ?? {...before, state: 'CANCELLED', phase: 'ended'};
-    if (performance.now() > until) throw new WebRefusal('job-unsettled', {id: before.id, state: open.state});
-    await sleep(pollMs);
-    run.signal.throwIfAborted();
-  }
+  // Check every row, because an array with pending and running tasks has several.
+  const unsettled = (rows: readonly Job[]): Job | undefined => rows.find((job) => !holds(job, order, target));
+  const rows = await retry(async () => jobsOf((await queryActiveJobs(run, {job: tasksToQuery(target)})).jobs, target), {
+    until: (found) => unsettled(found) === undefined,
+    pauseMs: pollMs,
+    timeoutMs: settleMs,
+    signal: run.signal,
+  });
+  const open = unsettled(rows);
+  if (open !== undefined) throw new WebRefusal('job-unsettled', {id: before.id, state: open.state});
+  return pickJob(rows, target) ?? {...before, state: 'CANCELLED', phase: 'ended'};
 }
 
 function holds(job: Job, order: JobControl, {part}: SlurmJobId): boolean {

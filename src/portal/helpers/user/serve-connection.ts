@@ -2,6 +2,7 @@
 // once, and requests are then handled in order.
 
 import {isHpchaError} from '../../../base/core/error.ts';
+import {jsonOrUndefined} from '../../../base/core/json.ts';
 import type {Params} from '../../../base/core/message.ts';
 import type {Role} from '../../../base/core/web/accounts.ts';
 import {inputFault} from '../../app/input-fault.ts';
@@ -87,20 +88,12 @@ async function nextLine(wire: Wire, waitMs: number): Promise<string | null> {
 type ParsedRequest = {readonly claims: Claims; readonly unix: string; readonly request: AsRequest};
 
 async function parseRequest(line: string, verify: VerifyToken): Promise<ParsedRequest> {
-  const parsed = asEnvelopeSchema.safeParse(parseJson(line), {reportInput: true});
+  const parsed = asEnvelopeSchema.safeParse(jsonOrUndefined(line), {reportInput: true});
   if (!parsed.success) throw inputFault(parsed.error, 1);
   const claims = await verify(parsed.data.token);
   requirePasswordChanged(claims);
   if (claims.unix === null) throw new WebRefusal('no-unix-account', {name: claims.name});
   return {claims, unix: claims.unix, request: parsed.data.request};
-}
-
-function parseJson(line: string): unknown {
-  try {
-    return JSON.parse(line);
-  } catch {
-    return null;
-  }
 }
 
 /**

@@ -1,13 +1,12 @@
 // Looks up the Unix account that a request acts as, and checks that it may be used.
 
-import {execFile} from 'node:child_process';
 import {constants} from 'node:fs';
 import {chown, mkdir, open, readFile} from 'node:fs/promises';
-import {promisify} from 'node:util';
 import {HpchaError} from '../../../base/core/error.ts';
 import {systemCode} from '../../../base/core/system-code.ts';
 import {WebRefusal} from '../../app/web-refusal.ts';
 import {type PathNames, pathOf} from '../../files/path-rules.ts';
+import {getent} from '../../getent.ts';
 import {enterFolder, type HeldFolder, type Location, openMount} from './files/walk.ts';
 
 export type UnixAccount = {
@@ -69,10 +68,7 @@ export function problemOf(
   return null;
 }
 
-const run = promisify(execFile);
 const dayMs = 86_400_000;
-/** A hung directory service must not hang the helper. */
-const lookUpMs = 5000;
 
 /** The reason is a keyword, which is inserted unchanged in both languages. */
 export function unfit(account: string, why: AccountProblem | 'unknown'): WebRefusal {
@@ -81,28 +77,16 @@ export function unfit(account: string, why: AccountProblem | 'unknown'): WebRefu
 
 /** Throws `account-unfit` if the account does not exist or may not be used. */
 export async function lookUpAccount(name: string, now: number): Promise<UnixAccount> {
-  const passwd = await getent('passwd', name);
-  const account = passwd === null ? null : parsePasswdLine(passwd, name);
+  const account = parsePasswdLine(await getent('passwd', [name]), name);
   if (account === null) throw unfit(name, 'unknown');
-  const [shadow, shells] = await Promise.all([getent('shadow', name), readFile('/etc/shells', 'utf8')]);
-  const flaw = problemOf(account, {shells: parseShells(shells), shadow, today: Math.floor(now / dayMs)});
+  const [shadow, shells] = await Promise.all([getent('shadow', [name]), readFile('/etc/shells', 'utf8')]);
+  const flaw = problemOf(account, {
+    shells: parseShells(shells),
+    shadow: shadow || null,
+    today: Math.floor(now / dayMs),
+  });
   if (flaw !== null) throw unfit(name, flaw);
   return account;
-}
-
-/** One database entry, or null if getent(1) finds none (exit code 2). */
-async function getent(database: 'passwd' | 'shadow', name: string): Promise<string | null> {
-  try {
-    const {stdout} = await run('/usr/bin/getent', ['--', database, name], {
-      timeout: lookUpMs,
-      maxBuffer: 64 * 1024,
-      env: {PATH: '/usr/bin:/bin', LC_ALL: 'C'},
-    });
-    return stdout;
-  } catch (cause) {
-    if (cause instanceof Error && 'code' in cause && cause.code === 2) return null;
-    throw new HpchaError({code: 'unreachable', where: 'hpcha-as', what: `getent ${database} failed`, cause});
-  }
 }
 
 /** A working directory that every account can enter, so that the process keeps no reference to root's. */

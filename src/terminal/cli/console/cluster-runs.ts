@@ -2,9 +2,9 @@
 
 import {HpchaError, toHpchaError} from '../../../base/core/error.ts';
 import type {RunEvent} from '../../../base/core/run-event.ts';
+import {systemClock} from '../../../base/system/clock.ts';
 import {t} from '../../../base/text/phrases.ts';
 import {actorText, currentActor} from '../../../engine/runner/actor.ts';
-import {systemClock} from '../../../engine/runner/clock.ts';
 import {requestCancel} from '../../../engine/runner/record/cancel-request.ts';
 import {followJournal} from '../../../engine/runner/record/follow-journal.ts';
 import {stateDirectory} from '../../../engine/runner/record/run-directory.ts';

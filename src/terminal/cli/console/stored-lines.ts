@@ -1,8 +1,9 @@
 // Append-only text files of bounded size in the state directory, readable only by their owner.
 
-import {appendFile, mkdir, readFile, rename, writeFile} from 'node:fs/promises';
+import {appendFile, mkdir, readFile} from 'node:fs/promises';
 import {dirname} from 'node:path';
 import {systemCode} from '../../../base/core/system-code.ts';
+import {writeDurably} from '../../../base/system/write-durably.ts';
 
 export type StoredLines = {
   /** The newest lines, oldest first. Empty if the file does not exist. */
@@ -28,8 +29,7 @@ export function storedLines(path: string, limit: number): StoredLines {
     await appendFile(path, `${line.replaceAll('\n', ' ')}\n`, {mode: 0o600});
     const text = await readIfExists(path);
     if (text.split('\n').length <= limit * 2) return;
-    await writeFile(`${path}.new`, `${(await read()).join('\n')}\n`, {mode: 0o600});
-    await rename(`${path}.new`, path);
+    await writeDurably(path, `${(await read()).join('\n')}\n`);
   };
   return {
     read,

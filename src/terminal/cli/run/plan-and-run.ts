@@ -7,12 +7,12 @@ import {translate} from '../../../base/core/message.ts';
 import type {Plan, PlanResult} from '../../../base/core/plan.ts';
 import type {RunProgress} from '../../../base/core/run-progress.ts';
 import type {Snapshot} from '../../../base/core/snapshot.ts';
+import {retry} from '../../../base/system/retry.ts';
 import {runText} from '../../../base/text/commands.ts';
 import {findingText} from '../../../base/text/findings.ts';
 import type {ActionRequest} from '../../../engine/operate/plan-action.ts';
 import {startRun} from '../../../engine/operate/start-run.ts';
 import {lockedError} from '../../../engine/runner/lock/read-locks.ts';
-import {pauseUnlessAborted} from '../../../engine/transport/deadlines.ts';
 import type {CliIo} from '../io.ts';
 import {languageOf} from '../language.ts';
 import type {CommandOptions} from '../options.ts';
@@ -89,17 +89,18 @@ async function continueWhenUnblocked(
   run: typeof runPlan,
 ): Promise<number> {
   const {signal} = session.io;
-  const deadline = performance.now() + settleMs;
   let lastBlockerCode = '';
-  while (performance.now() < deadline && !signal.aborted) {
+  const isUnblocked = async (): Promise<boolean> => {
     const {answer} = await session.plan(invocation.request);
-    if (answer.kind !== 'refusal') break;
+    if (answer.kind !== 'refusal') return true;
     const [blocker] = answer.findings;
     if (blocker !== undefined && blocker.code !== lastBlockerCode)
       session.io.stderr(`… ${findingText(blocker, languageOf(invocation.options, session.io.env))}\n`);
     lastBlockerCode = blocker?.code ?? '';
-    await pauseUnlessAborted(replanIntervalMs, signal);
-  }
+    return false;
+  };
+  if (!signal.aborted)
+    await retry(isUnblocked, {until: Boolean, pauseMs: replanIntervalMs, timeoutMs: settleMs, signal});
   if (signal.aborted) return 130;
   return planInSession(
     session,

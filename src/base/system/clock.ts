@@ -1,7 +1,7 @@
-// The Runner's clock. It is injected, so that tests need not wait.
+// The clock. It is injected, so that tests need not wait.
 
-import type {Instant} from '../../base/core/reading.ts';
-import {pauseUnlessAborted} from '../transport/deadlines.ts';
+import type {Instant} from '../core/reading.ts';
+import {sleep} from './sleep.ts';
 
 export type Clock = {
   /** The wall clock, for timestamps. It jumps when it is corrected. */
@@ -9,11 +9,11 @@ export type Clock = {
   /** For deadlines and durations. Only differences have a meaning, and they leave out a suspension of the host. */
   monotonicMs(): number;
   /** Resolves after the given time, or immediately when the signal aborts. */
-  sleep(ms: number, signal: AbortSignal): Promise<void>;
+  sleep(ms: number, signal?: AbortSignal): Promise<unknown>;
 };
 
 export const systemClock: Clock = {
   now: () => Date.now(),
   monotonicMs: () => performance.now(),
-  sleep: pauseUnlessAborted,
+  sleep,
 };

@@ -1,0 +1,14 @@
+// Waits for a time that a signal can cut short.
+
+import {setTimeout} from 'node:timers/promises';
+import {HpchaError} from '../core/error.ts';
+
+/** Resolves to true after the time, or to false as soon as the signal aborts. */
+export function sleep(ms: number, signal?: AbortSignal): Promise<boolean> {
+  return setTimeout(Math.max(0, ms), true, {signal}).catch(() => false);
+}
+
+/** Throws `cancelled` if the signal has aborted. */
+export function throwIfCancelled(signal: AbortSignal | undefined, where: string): void {
+  if (signal?.aborted === true) throw new HpchaError({code: 'cancelled', where, what: 'cancelled'});
+}
