@@ -1,9 +1,11 @@
 // An action is a pure function from a snapshot, the configuration and an input to a plan or a refusal.
 
+import type {ParsedInput} from '../base/core/action-definition.ts';
 import type {PastOperation} from '../base/core/past-operation.ts';
-import type {PlanResult} from '../base/core/plan.ts';
 import type {RunProgress} from '../base/core/run-progress.ts';
-import type {ProbeId, Snapshot} from '../base/core/snapshot.ts';
+import type {Snapshot} from '../base/core/snapshot.ts';
+import type {formActions} from '../base/text/action-forms.ts';
+import type {commandOnlyActions} from '../base/text/actions/command-only.ts';
 import type {ClusterConfig} from '../engine/config/schema.ts';
 
 export type ActionContext<Input> = {
@@ -22,9 +24,8 @@ export type ActionContext<Input> = {
   readonly past?: readonly PastOperation[];
 };
 
-export type Action<Input> = {
-  readonly id: string;
-  /** The probes whose readings must be at most 10 s old when the action is planned. */
-  readonly needs: readonly ProbeId[];
-  plan(context: ActionContext<Input>): PlanResult;
-};
+/** Every action by its ID, with the fields of its input. */
+export type Actions = typeof formActions & typeof commandOnlyActions;
+
+/** The parsed input that the planner of an action receives. */
+export type InputOf<Id extends keyof Actions> = ParsedInput<Actions[Id]['fields']>;

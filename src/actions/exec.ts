@@ -1,35 +1,15 @@
 // The `exec` action: runs one command line on many hosts. A failure on one host does not affect the others.
 
-import type {ActionInput} from '../base/core/action-form.ts';
 import type {PlanResult} from '../base/core/plan.ts';
 import type {HostName} from '../base/core/service.ts';
 import {compressHostlist, hostlistItems} from '../base/core/slurm-hostlist.ts';
-import {unixNamePattern} from '../base/core/unix-name.ts';
 import {t} from '../base/text/phrases.ts';
 import {allHosts, isLoginNode, slurmNodes} from '../engine/config/hosts.ts';
 import type {ClusterConfig} from '../engine/config/schema.ts';
-import type {ActionContext} from './action.ts';
+import type {ActionContext, InputOf} from './action.ts';
 import {hostnames} from './hostnames.ts';
-import {inputError, knownHosts, requiredText} from './input-validation.ts';
+import {inputError, knownHosts} from './input-validation.ts';
 import {step} from './step.ts';
-
-export type ExecInput = {
-  readonly hosts: string;
-  readonly command: string;
-  readonly user: string;
-  readonly seconds: number;
-};
-
-const maxCommandLength = 4096;
-
-export function readExec({hosts, command, user = 'root', seconds = 60}: ActionInput): ExecInput {
-  const line = requiredText('exec', 'command', command);
-  if (line.length > maxCommandLength)
-    throw inputError('exec', t('the command must not exceed {count} characters', {count: maxCommandLength}));
-  if (typeof user !== 'string' || !unixNamePattern.test(user))
-    throw inputError('exec', t('{account} is not a valid Unix account name', {account: String(user)}));
-  return {hosts: requiredText('exec', 'hosts', hosts), command: line, user, seconds: Number(seconds)};
-}
 
 /** Expands host names, ranges and groups such as `@nodes`. Throws a usage error for an unknown name or no host. */
 export function selectHosts(config: ClusterConfig, list: string): readonly HostName[] {
@@ -49,7 +29,7 @@ export function selectHosts(config: ClusterConfig, list: string): readonly HostN
   return [...new Set(hosts)];
 }
 
-export function planExec({config, input}: ActionContext<ExecInput>): PlanResult {
+export function planExec({config, input}: ActionContext<InputOf<'exec'>>): PlanResult {
   const {command, user, seconds} = input;
   const hosts = selectHosts(config, input.hosts);
   const title = t('run as {user}: {command}', {user, command});

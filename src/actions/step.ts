@@ -6,7 +6,7 @@ import type {Operation} from '../base/core/operation.ts';
 import type {Step} from '../base/core/plan.ts';
 import {isDeepEqual} from '../base/core/plan-equality.ts';
 import type {HostName} from '../base/core/service.ts';
-import type {CheckName} from '../probes/check-name.ts';
+import type {CheckArgs, CheckName} from '../probes/check-name.ts';
 import {stepName} from './step-id.ts';
 import {timeouts} from './timeouts.ts';
 
@@ -60,12 +60,12 @@ function reuseEqualParts({title, operation, after = noChecks}: StepSpec): Shared
 }
 
 /** A check on the step's own host. */
-export function check(name: CheckName, args: Check['args'] = {}): Check {
+export function check<Name extends CheckName>(name: Name, ...[args = {}]: CheckArgs<Name>): Check {
   return {name, args};
 }
 
 /** A check on another host. */
-export function checkOn(on: HostName, name: CheckName, args: Check['args'] = {}): Check {
+export function checkOn<Name extends CheckName>(on: HostName, name: Name, ...[args = {}]: CheckArgs<Name>): Check {
   return {name, on, args};
 }
 

@@ -1,5 +1,6 @@
-// The names of all checks, so that the compiler rejects a plan that names an unknown one.
+// The names and arguments of all checks, so that the compiler verifies each check in a plan.
 
+import type {Check} from '../base/core/check.ts';
 import type {glusterChecks} from './glusterfs/checks.ts';
 import type {hostChecks} from './host/checks.ts';
 import type {keepalivedChecks} from './keepalived/checks.ts';
@@ -9,12 +10,24 @@ import type {slurmChecks} from './slurm/checks.ts';
 import type {verifyChecks} from './verify-checks.ts';
 import type {webChecks} from './web/checks.ts';
 
-export type CheckName =
-  | keyof typeof glusterChecks
-  | keyof typeof galeraChecks
-  | keyof typeof redisChecks
-  | keyof typeof slurmChecks
-  | keyof typeof keepalivedChecks
-  | keyof typeof webChecks
-  | keyof typeof hostChecks
-  | keyof typeof verifyChecks;
+type Checks = typeof glusterChecks &
+  typeof galeraChecks &
+  typeof redisChecks &
+  typeof slurmChecks &
+  typeof keepalivedChecks &
+  typeof webChecks &
+  typeof hostChecks &
+  typeof verifyChecks;
+
+export type CheckName = keyof Checks;
+
+type Declared<Name extends CheckName> = Parameters<Checks[Name]>[1];
+
+/** What follows the name in a call: the arguments, which may be omitted if the check requires none. */
+export type CheckArgs<Name extends CheckName> = Name extends unknown
+  ? Declared<Name> extends Check['args']
+    ? Record<never, never> extends Declared<Name>
+      ? [args?: Declared<Name>]
+      : [args: Declared<Name>]
+    : []
+  : never;

@@ -17,10 +17,11 @@ export const checks: CheckRegistry = new Map(
 );
 
 /** Turns an error into `unknown` with its reason. A check that could not run neither proves nor disproves anything. */
-function unknownOnError(check: RunCheck): RunCheck {
+function unknownOnError(check: CheckGroup[string]): RunCheck {
   return async (context, args, signal) => {
     try {
-      return await check(context, args, signal);
+      // The compiler verified the arguments where the plan was built.
+      return await check(context, args as never, signal);
     } catch (thrown) {
       const error = toHpchaError(thrown, context.host);
       return unknown(concat`${error.where}: ${error.what}`);

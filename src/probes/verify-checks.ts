@@ -1,13 +1,11 @@
 // The checks of phase 7, which verify that data written on one controller is the same on the others.
 
-import type {Check, CheckResult} from '../base/core/check.ts';
+import type {CheckResult} from '../base/core/check.ts';
 import {isHpchaError} from '../base/core/error.ts';
 import {t} from '../base/text/phrases.ts';
 import type {CheckContext} from '../engine/transport/host.ts';
-import type {CheckGroup} from './check-group.ts';
-import {holds, listArg, textArg} from './check-group.ts';
+import {type CheckGroup, holds} from './check-group.ts';
 
-type Args = Check['args'];
 type HostValue = {readonly host: string; readonly value: string | null};
 
 /** Holds if every host has a value and all values are equal. */
@@ -21,23 +19,24 @@ function allEqual(found: readonly HostValue[]): CheckResult {
   );
 }
 
-/** Arguments: `path`, `hosts`. Holds if the file has the same content on all hosts. */
-async function sameFile(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
-  const path = textArg(args, 'path');
-  const found = listArg(args, 'hosts').map(async (host): Promise<HostValue> => {
+/** Holds if the file has the same content on all hosts. */
+async function sameFile(
+  context: CheckContext,
+  {path, hosts}: {path: string; hosts: readonly string[]},
+  signal: AbortSignal,
+) {
+  const found = hosts.map(async (host): Promise<HostValue> => {
     const file = await context.inspector(host).readFile(path, signal);
     return {host, value: file === null || file.content.trim() === '' ? null : file.content.trim()};
   });
   return allEqual(await Promise.all(found));
 }
 
-/** Arguments: `path`, `hosts`. Holds if the file exists on none of the hosts. */
-async function noFile(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
-  const path = textArg(args, 'path');
+/** Holds if the file exists on none of the hosts. */
+async function noFile(context: CheckContext, args: {path: string; hosts: readonly string[]}, signal: AbortSignal) {
+  const {path} = args;
   const found = await Promise.all(
-    listArg(args, 'hosts').map(async (host) =>
-      (await context.inspector(host).readFile(path, signal)) === null ? [] : [host],
-    ),
+    args.hosts.map(async (host) => ((await context.inspector(host).readFile(path, signal)) === null ? [] : [host])),
   );
   const remainingHosts = found.flat();
   return holds(
@@ -48,11 +47,15 @@ async function noFile(context: CheckContext, args: Args, signal: AbortSignal): P
   );
 }
 
-/** Arguments: `database`, `hosts`. Holds if the database exists on none of the hosts. */
-async function noDatabase(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
-  const database = textArg(args, 'database');
+/** Holds if the database exists on none of the hosts. */
+async function noDatabase(
+  context: CheckContext,
+  args: {database: string; hosts: readonly string[]},
+  signal: AbortSignal,
+) {
+  const {database} = args;
   const found = await Promise.all(
-    listArg(args, 'hosts').map(async (host) => {
+    args.hosts.map(async (host) => {
       const rows = await context.inspector(host).query(`SHOW DATABASES LIKE '${database}'`, signal);
       return rows.length === 0 ? [] : [host];
     }),
@@ -66,35 +69,41 @@ async function noDatabase(context: CheckContext, args: Args, signal: AbortSignal
 }
 
 /** Arguments: `hosts`, and optionally `database` and `id`, which default to the row that phase 7 writes. */
-async function sameRow(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
-  const database = args['database'] === undefined ? 'hpcha_verify' : textArg(args, 'database');
-  const id = args['id'] === undefined ? '1' : textArg(args, 'id');
+async function sameRow(
+  context: CheckContext,
+  args: {hosts: readonly string[]; database?: string; id?: number},
+  signal: AbortSignal,
+) {
+  const database = args.database ?? 'hpcha_verify';
+  const id = args.id ?? 1;
   const query = `SELECT value FROM ${database}.proof WHERE id = ${id}`;
-  const found = listArg(args, 'hosts').map(async (host): Promise<HostValue> => {
+  const found = args.hosts.map(async (host): Promise<HostValue> => {
     const rows = await context.inspector(host).query(query, signal);
     return {host, value: rows[0]?.['value'] ?? null};
   });
   return allEqual(await Promise.all(found));
 }
 
-/** Arguments: `key`, `hosts`. For Redis in sentinel mode, where every instance has every key. */
-async function sameValue(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
-  const key = textArg(args, 'key');
-  const found = listArg(args, 'hosts').map(async (host): Promise<HostValue> => {
+/** For Redis in sentinel mode, where every instance has every key. */
+async function sameValue(
+  context: CheckContext,
+  {key, hosts}: {key: string; hosts: readonly string[]},
+  signal: AbortSignal,
+) {
+  const found = hosts.map(async (host): Promise<HostValue> => {
     const reply = await context.inspector(host).redis(6379, ['GET', key], signal);
     return {host, value: typeof reply === 'string' ? reply : null};
   });
   return allEqual(await Promise.all(found));
 }
 
-/**
- * Arguments: `key`, `hosts`, `ports`. For Redis Cluster, where one instance owns the key and the others reply MOVED.
- */
-async function oneOwner(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
-  const key = textArg(args, 'key');
-  const instances = listArg(args, 'hosts').flatMap((host) =>
-    listArg(args, 'ports').map((port) => ({host, port: Number(port)})),
-  );
+/** For Redis Cluster, where one instance owns the key and the others reply MOVED. */
+async function oneOwner(
+  context: CheckContext,
+  {key, hosts, ports}: {key: string; hosts: readonly string[]; ports: readonly string[]},
+  signal: AbortSignal,
+) {
+  const instances = hosts.flatMap((host) => ports.map((port) => ({host, port: Number(port)})));
   const found = await Promise.all(
     instances.map(async ({host, port}) => {
       const owns = await ownsKey(context, host, port, key, signal);

@@ -152,7 +152,7 @@ describe('bootstrap-galera with an unreachable server3', () => {
   it('queries only the BMC of that controller, and never for the automatic recovery', () => {
     const context = {config, snapshot: snapshotWith('off'), input: {}};
     expect(plannerOf('bootstrap-galera').needsPowerOf(context)).toEqual(['server3']);
-    expect(plannerOf('auto-recover-galera').needsPowerOf).toBeUndefined();
+    expect(plannerOf('auto-recover-galera').needsPowerOf(context)).toEqual([]);
   });
 });
 

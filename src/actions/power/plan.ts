@@ -1,22 +1,21 @@
 // The planner of `power on` and `power off` (docs/operate/power.md).
 
-import type {ActionInput} from '../../base/core/action-form.ts';
 import {planningProbes} from '../../base/core/snapshot.ts';
-import type {ActionContext} from '../action.ts';
+import type {ActionContext, InputOf} from '../action.ts';
 import {hostnames} from '../hostnames.ts';
 import type {Planner} from '../registry.ts';
-import {type PowerInput, readPowerInput} from './input.ts';
+import {type PowerInput, withSelectedHosts} from './input.ts';
 import {jobQueries} from './jobs.ts';
 import {planPowerOff} from './power-off.ts';
 import {planPowerOn} from './power-on.ts';
 
-function parsed(context: Omit<ActionContext<ActionInput>, 'overrides'>): ActionContext<PowerInput> {
-  return {overrides: [], ...context, input: readPowerInput(context.input, context.config)};
+function parsed(context: Omit<ActionContext<InputOf<'power'>>, 'overrides'>): ActionContext<PowerInput> {
+  return {overrides: [], ...context, input: withSelectedHosts(context.input, context.config)};
 }
 
-export const powerPlanner: Planner = {
+export const powerPlanner: Planner<InputOf<'power'>> = {
   needs: planningProbes,
-  needsStalledDatabases: ({state, all}) => state !== 'on' && all === true,
+  needsStalledDatabases: ({state, all}) => state === 'off' && all,
   // The controllers are always read, because the cluster lock does not count those that are powered off.
   needsPowerOf: (context) => [
     ...new Set([...parsed(context).input.hosts, ...hostnames(context.config.nodes.controllers)]),

@@ -1,8 +1,6 @@
 // Plans `upgrade`. It takes several runs. Each is planned from the progress markers that the earlier runs left on the
 // hosts, so the upgrade can resume after any failure.
 
-import type {ActionInput} from '../../base/core/action-form.ts';
-import {findDistribution, releaseBefore} from '../../base/core/distribution.ts';
 import type {PlanResult} from '../../base/core/plan.ts';
 import {t} from '../../base/text/phrases.ts';
 import type {ActionContext} from '../action.ts';
@@ -15,24 +13,13 @@ import {planRollingUpgrade} from './rolling.ts';
 /** `to` is the code name of the next release. Without it, the packages are upgraded within the current release. */
 export type UpgradeInput = {readonly to?: string; readonly emptyQueue: boolean};
 
-export function readUpgrade({to, emptyQueue}: ActionInput): UpgradeInput {
-  if (to === undefined && emptyQueue === true) throw inputError('upgrade', t('--{flag} is required', {flag: 'to'}));
-  if (to === undefined) return {emptyQueue: false};
-  const codename = findDistribution(String(to))?.codename ?? String(to);
-  if (releaseBefore(codename) !== undefined) return {to: codename, emptyQueue: emptyQueue === true};
-  throw inputError(
-    'upgrade',
-    t('--to {to}: upgrading to this release is not supported', {to: String(to)}),
-    t('one of: {names}', {names: 'bookworm, trixie, forky, jammy, noble, resolute'}),
-  );
-}
-
 export function planUpgrade(context: ActionContext<UpgradeInput>): PlanResult {
   const {
     snapshot,
     config,
     input: {to, emptyQueue},
   } = context;
+  if (to === undefined && emptyQueue) throw inputError('upgrade', t('--{flag} is required', {flag: 'to'}));
   const mark = `upgrade${to === undefined ? '' : `+to_${to}`}${emptyQueue ? '+empty-queue' : ''}`;
   const findings = [...platformRefusals(snapshot, config, []), ...unfinishedWorkBlockers(snapshot, config, mark)];
   if (findings.length > 0) return {kind: 'refusal', findings};

@@ -1,5 +1,4 @@
-// Describes an action as data: its name, its purpose, its danger level and its input fields. The menus, the command
-// line and the portal are all built from these descriptions.
+// An action's form and input as plain data. The forms are derived from the definitions (action-definition.ts).
 
 import type {Message} from './message.ts';
 import type {Danger} from './plan.ts';

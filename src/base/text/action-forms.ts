@@ -1,30 +1,59 @@
-// The forms of all actions. The console's menu, its `:` line, the command line and the remedies of findings are
-// generated from them. To add an action, describe it in forms/, register its planner in src/actions/registry.ts, and
-// give it a group and examples in src/base/text/help.
+// The definitions of all actions that have a form, and what is derived from them: the forms, which the console, the
+// command line and the portal share, the help, and the phrases (CONTRIBUTING.md#add-an-action).
 
-import type {ActionForm} from '../core/action-form.ts';
-import {backupForms} from './forms/backup.ts';
-import {clusterForms} from './forms/cluster.ts';
-import {galeraForms} from './forms/galera.ts';
-import {glusterForms} from './forms/gluster.ts';
-import {roleForms} from './forms/role.ts';
-import {siteForms} from './forms/site.ts';
-import {vipForms} from './forms/vip.ts';
-import {webForms} from './forms/web.ts';
+import type {ActionDefinition, CommandHelp, FieldDefinition} from '../core/action-definition.ts';
+import type {ActionField, ActionForm} from '../core/action-form.ts';
+import {backupActions} from './actions/backup.ts';
+import {deploymentActions} from './actions/deployment.ts';
+import {maintenanceActions} from './actions/maintenance.ts';
+import {portalActions} from './actions/portal.ts';
+import {repairActions} from './actions/repair.ts';
+import {runActions} from './actions/run.ts';
+import {slurmActions} from './actions/slurm.ts';
+import {switchoverActions} from './actions/switchover.ts';
+import {testingActions} from './actions/testing.ts';
 
-export const forms = [
-  ...clusterForms,
-  ...galeraForms,
-  ...vipForms,
-  ...roleForms,
-  ...glusterForms,
-  ...siteForms,
-  ...backupForms,
-  ...webForms,
-] as const;
+export const formActions = {
+  ...deploymentActions,
+  ...maintenanceActions,
+  ...switchoverActions,
+  ...repairActions,
+  ...backupActions,
+  ...slurmActions,
+  ...portalActions,
+  ...runActions,
+  ...testingActions,
+};
 
-export type ActionId = (typeof forms)[number]['id'];
+const definitions = Object.entries<ActionDefinition>(formActions);
+
+/** Plain data, because recordings store the forms and the portal sends them to the browser. */
+export const forms: readonly ActionForm[] = definitions.map(([id, {help: _help, phrases: _phrases, ...form}]) => ({
+  id,
+  ...form,
+  fields: Object.entries(form.fields).flatMap(([name, field]) => shownField(name, field) ?? []),
+}));
+
+function shownField(name: string, field: FieldDefinition): ActionField | undefined {
+  const {kind, title, required = false, inMode} = field;
+  return (
+    title && {name, kind, title, required, ...(kind === 'choice' && {choices: field.choices}), ...(inMode && {inMode})}
+  );
+}
 
 export function formOf(id: string): ActionForm | undefined {
   return forms.find((form) => form.id === id);
+}
+
+export function actionHelp(): Readonly<Record<string, CommandHelp>> {
+  return Object.fromEntries(definitions.flatMap(([id, {help}]) => (help === undefined ? [] : [[id, help]])));
+}
+
+type PhraseConsumer<Action> = Action extends {phrases: () => infer Table} ? (table: Table) => void : never;
+/** A parameter that is inferred from a union of functions is the intersection of their parameters. */
+type AllPhrases =
+  PhraseConsumer<(typeof formActions)[keyof typeof formActions]> extends (table: infer Table) => void ? Table : never;
+
+export function actionPhrases(): AllPhrases {
+  return Object.assign({}, ...definitions.map(([, {phrases}]) => phrases?.()));
 }

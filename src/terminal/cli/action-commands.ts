@@ -1,14 +1,11 @@
 // Defines `node`, `upgrade`, `rotate`, `uninstall`, `power` and the commands that are generated from
-// src/base/text/action-forms.ts, with one command per action and one option per field.
+// src/base/text/actions, with one command per action and one option per field.
 
 import type {Command} from 'commander';
-import type {ActionField, ActionForm, ActionInput, ActionValue} from '../../base/core/action-form.ts';
+import {parseInput} from '../../actions/parse-input.ts';
+import type {ActionField, ActionForm, ActionInput} from '../../base/core/action-form.ts';
 import {flagForField} from '../../base/core/action-form.ts';
-import {HpchaError} from '../../base/core/error.ts';
-import {asPhrase, concat, joinTexts, type Text} from '../../base/core/message.ts';
 import {forms} from '../../base/text/action-forms.ts';
-import {t} from '../../base/text/phrases/command-line.ts';
-import {nearestWord} from '../../engine/config/nearest.ts';
 import type {CliIo} from './io.ts';
 import type {Bind, CommandOptions} from './options.ts';
 import type {Invocation} from './run/plan-and-run.ts';
@@ -90,8 +87,7 @@ function addPowerCommands(program: Command, bind: Bind): void {
 export function addActionCommands(program: Command, bind: Bind): void {
   addLifecycleCommands(program, bind);
   addPowerCommands(program, bind);
-  const generated: readonly ActionForm[] = forms;
-  for (const form of generated) {
+  for (const form of forms) {
     if (form.command === 'own') continue;
     const command = addRunFlags(program.command(form.id));
     for (const field of form.fields) command.option(optionSyntax(field));
@@ -117,42 +113,14 @@ function valuePlaceholder(field: ActionField): string {
   return field.kind === 'flag' ? '' : words[field.kind];
 }
 
-/** Converts the options to the action's input. Throws a usage error for missing options and invalid values. */
-export function inputOf(form: ActionForm, options: CommandOptions): ActionInput {
-  const isGiven = ({name}: ActionField): boolean => options[name] !== undefined && options[name] !== false;
-  const missing = form.fields
-    .filter((field) => field.required && !isGiven(field))
-    .map((field) => t('{flag} is required: {title}', {flag: flagForField(field), title: asPhrase(field.title)}));
-  if (missing.length > 0) throw usage(form, joinTexts(missing, '; '));
-  return Object.fromEntries(
-    form.fields.filter(isGiven).map((field) => [field.name, parseFieldValue(form, field, options[field.name])]),
-  );
-}
-
-function parseFieldValue(form: ActionForm, field: ActionField, value: unknown): ActionValue {
-  if (field.kind === 'flag') return true;
-  const text = String(value);
-  if (field.kind === 'number') {
-    if (Number.isFinite(Number(text)) && text.trim() !== '') return Number(text);
-    throw usage(form, t('{flag} {value}: expected a number', {flag: flagForField(field), value: text}));
-  }
-  const {choices} = field;
-  if (choices === undefined || choices.includes(text)) return text;
-  const near = nearestWord(text, choices);
-  const what = t('{given}: expected one of {names}', {
-    given: `${flagForField(field)} ${text}`,
-    names: choices.join(', '),
-  });
-  throw usage(form, near === undefined ? what : concat`${what}; ${t('did you mean {word}?', {word: near})}`);
-}
-
-function usage(form: ActionForm, what: Text): HpchaError {
-  return new HpchaError({
-    code: 'usage',
-    where: form.id,
-    what,
-    hint: t('see hpcha-tui {command} --help', {command: form.id}),
-  });
+/**
+ * Converts the options to the input that a run stores. Throws a usage error for a missing option or a value of the
+ * wrong type. The planner applies the other rules of the fields, and their defaults.
+ */
+export function inputOf({id, fields}: ActionForm, options: CommandOptions): ActionInput {
+  const byName = Object.fromEntries(fields.map((field) => [field.name, {choices: [], ...field}]));
+  // The parser omits the key of an absent field, which the type of an open table cannot express.
+  return parseInput(id, byName, options) as ActionInput;
 }
 
 function withAddresses(command: Command): Command {

@@ -3,10 +3,11 @@
 import {access, constants, writeFile} from 'node:fs/promises';
 import {dirname, resolve} from 'node:path';
 import * as z from 'zod';
-import {type TestName, testNames, testOfStage} from '../../actions/test/scenario.ts';
+import {type TestName, testOfStage} from '../../actions/test/scenario.ts';
 import {HpchaError} from '../../base/core/error.ts';
 import {type Language, type Text, translate} from '../../base/core/message.ts';
 import type {RunProgress} from '../../base/core/run-progress.ts';
+import {testNames} from '../../base/text/actions/testing.ts';
 import {findingText} from '../../base/text/findings.ts';
 import {t} from '../../base/text/phrases.ts';
 import type {CliIo} from './io.ts';

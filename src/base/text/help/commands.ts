@@ -1,15 +1,15 @@
 // The help of every command: `--help`, the man page and docs/reference/commands.md are all made from this table.
-// Commands that are generated from an action form take their texts from src/base/text/action-forms.ts and have only their
-// examples here.
+// The help of an action is part of its definition in src/base/text/actions.
 
-import type {CommandHelp, HelpTable} from './command-help.ts';
+import type {CommandHelp} from '../../core/action-definition.ts';
+import {actionHelp} from '../action-forms.ts';
+import type {HelpTable} from './command-help.ts';
 import {configurationHelp} from './configuration.ts';
 import {deploymentHelp} from './deployment.ts';
 import {historyHelp} from './history.ts';
 import {internalHelp} from './internal.ts';
 import {maintenanceHelp} from './maintenance.ts';
 import {monitoringHelp} from './monitoring.ts';
-import {operationsHelp} from './operations.ts';
 import {powerHelp} from './power.ts';
 import {testingHelp} from './testing.ts';
 import {workloadHelp} from './workload.ts';
@@ -62,7 +62,7 @@ export const commandHelp: HelpTable = {
   ...maintenanceHelp,
   ...powerHelp,
   ...workloadHelp,
-  ...operationsHelp,
+  ...actionHelp(),
   ...historyHelp,
   ...testingHelp,
   ...other,

@@ -1,7 +1,17 @@
 // The parts of the help that do not belong to one command: headings, command groups, shared options and exit codes.
 
+import type {ActionDefinition} from '../../core/action-definition.ts';
 import type {Message, Messages} from '../../core/message.ts';
 import {defineTexts} from '../../core/message-catalogue.ts';
+import {backupActions} from '../actions/backup.ts';
+import {deploymentActions} from '../actions/deployment.ts';
+import {maintenanceActions} from '../actions/maintenance.ts';
+import {portalActions} from '../actions/portal.ts';
+import {repairActions} from '../actions/repair.ts';
+import {runActions} from '../actions/run.ts';
+import {slurmActions} from '../actions/slurm.ts';
+import {switchoverActions} from '../actions/switchover.ts';
+import {testingActions} from '../actions/testing.ts';
 
 export const helpText = defineTexts({
   usage: {en: 'Usage:', ko: '사용법:'},
@@ -24,11 +34,29 @@ export const helpText = defineTexts({
 
 export type CommandGroup = {readonly title: Message; readonly commands: readonly string[]};
 
+/** The named commands, followed by the other commands that are generated from these actions. */
+function commandsOf(
+  actions: Readonly<Record<string, ActionDefinition>>,
+  named: readonly string[] = [],
+): readonly string[] {
+  return [...new Set([...named, ...Object.keys(actions).filter((id) => actions[id]?.command !== 'own')])];
+}
+
 /** Every public top-level command is in exactly one group. */
 export const commandGroups: readonly CommandGroup[] = [
   {
     title: {en: 'Configure and deploy', ko: '설정과 배포'},
-    commands: ['config', 'doctor', 'setup', 'start', 'stop', 'discover', 'adopt', 'bundle', 'uninstall'],
+    commands: commandsOf(deploymentActions, [
+      'config',
+      'doctor',
+      'setup',
+      'start',
+      'stop',
+      'discover',
+      'adopt',
+      'bundle',
+      'uninstall',
+    ]),
   },
   {title: {en: 'Monitor', ko: '모니터링'}, commands: ['status', 'health', 'logs', 'incidents', 'replay']},
   {
@@ -37,38 +65,21 @@ export const commandGroups: readonly CommandGroup[] = [
   },
   {
     title: {en: 'Maintenance', ko: '유지보수'},
-    commands: ['can-stop', 'maintenance', 'power', 'node', 'upgrade', 'rotate', 'restart-galera'],
+    commands: commandsOf(maintenanceActions, ['can-stop', 'maintenance', 'power', 'node', 'upgrade', 'rotate']),
   },
-  {
-    title: {en: 'Switchover', ko: '서비스 전환'},
-    commands: ['failover-vip', 'takeover-slurm', 'switch-redis', 'align-primary'],
-  },
-  {
-    title: {en: 'Repair', ko: '복구'},
-    commands: [
-      'bootstrap-galera',
-      'compare-galera',
-      'resolve-split-brain',
-      'heal-gluster',
-      'settle-gluster-entry',
-      'replace-brick',
-      'repair-vip',
-    ],
-  },
-  {
-    title: {en: 'Backup and restore', ko: '백업과 복원'},
-    commands: ['backup', 'restore', 'restore-slurm-state', 'move-slurm-state'],
-  },
-  {
-    title: {en: 'Slurm nodes and jobs', ko: 'Slurm 노드와 작업'},
-    commands: ['slurm-node', 'slurm-job', 'slurm-reservation', 'acknowledge-lost-jobs'],
-  },
-  {title: {en: 'Alerts and portal', ko: '알림과 포털'}, commands: ['silence', 'test-alerts', 'reset-web-password']},
+  {title: {en: 'Switchover', ko: '서비스 전환'}, commands: commandsOf(switchoverActions)},
+  {title: {en: 'Repair', ko: '복구'}, commands: commandsOf(repairActions)},
+  {title: {en: 'Backup and restore', ko: '백업과 복원'}, commands: commandsOf(backupActions)},
+  {title: {en: 'Slurm nodes and jobs', ko: 'Slurm 노드와 작업'}, commands: commandsOf(slurmActions)},
+  {title: {en: 'Alerts and portal', ko: '알림과 포털'}, commands: commandsOf(portalActions)},
   {
     title: {en: 'Runs and audit log', ko: '실행 기록과 감사 로그'},
-    commands: ['runs', 'journal', 'undo', 'acknowledge'],
+    commands: commandsOf(runActions, ['runs', 'journal']),
   },
-  {title: {en: 'Tests and drills', ko: '테스트와 장애 훈련'}, commands: ['test', 'drill', 'lab']},
+  {
+    title: {en: 'Tests and drills', ko: '테스트와 장애 훈련'},
+    commands: commandsOf(testingActions, ['test', 'drill', 'lab']),
+  },
   {title: {en: 'Other commands', ko: '기타 명령'}, commands: ['help', 'completion', 'version']},
 ];
 
