@@ -216,6 +216,7 @@ const rooms: Readonly<Record<string, Room>> = {
 /** What every room may use: pure functions of the configuration, and the texts of templates and programs. */
 const pureConfig = new Set([
   'config/hosts.ts',
+  'config/nearest.ts',
   'config/networks.ts',
   'config/power.ts',
   'config/public-config.ts',

@@ -1,11 +1,10 @@
 // Plans `acknowledge`, which records that an operator has reviewed a failed run. This unblocks its class of operations.
 
-import type {ActionInput} from '../base/core/action-form.ts';
 import {asFinding, type FindingCode, type FindingParams} from '../base/core/finding.ts';
 import {endedUnsuccessfully, isAcknowledgedOrUndone} from '../base/core/past-operation.ts';
 import type {PlanResult} from '../base/core/plan.ts';
 import {phraseOf, t} from '../base/text/phrases.ts';
-import type {ActionContext} from './action.ts';
+import type {ActionContext, InputOf} from './action.ts';
 
 export const acknowledgeNeeds = ['reach'] as const;
 
@@ -13,8 +12,8 @@ export const acknowledgeNeeds = ['reach'] as const;
  * The plan has no steps. Its effect is the audit entry, with operator and reason, that every run writes on every
  * controller.
  */
-export function planAcknowledge({input, past = []}: ActionContext<ActionInput>): PlanResult {
-  const prefix = String(input['run'] ?? '').trim();
+export function planAcknowledge({input, past = []}: ActionContext<InputOf<'acknowledge'>>): PlanResult {
+  const prefix = input.run;
   const matches = past.filter(({runId}) => prefix !== '' && runId.startsWith(prefix));
   const [run] = matches;
   if (run === undefined || matches.length > 1) {

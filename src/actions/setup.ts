@@ -15,6 +15,7 @@ import {brickDiskNotes} from './glusterfs/brick-disks.ts';
 import {handEditFindings, handEdits} from './hand-edits.ts';
 import {preparePhase} from './host/deploy.ts';
 import {hostnames} from './hostnames.ts';
+import {inputError} from './input-validation.ts';
 import {maintenanceBlockers} from './maintenance-blockers.ts';
 import {withOfflineBundle} from './offline-bundle.ts';
 import type {Comparison} from './outdated-file/deployed.ts';
@@ -90,6 +91,12 @@ export function planPhases(context: SetupContext): PlanResult {
  * this order of changes.
  */
 export function planSetup(context: SetupContext, ownWork?: string): PlanResult {
+  const {from, to} = context.input;
+  if (from > to)
+    throw inputError(
+      'phases',
+      t('phases {from} to {to}: expected two numbers from 0 to 7 in ascending order', {from, to}),
+    );
   const findings = unfinishedWorkBlockers(context.snapshot, context.config, ownWork).filter(
     (finding) => !isOverridden(finding, context.overrides),
   );

@@ -5,10 +5,10 @@ import type {Text} from '../base/core/message.ts';
 import type {Plan, PlanResult, Step} from '../base/core/plan.ts';
 import type {HostName, ServiceId} from '../base/core/service.ts';
 import {managedServices} from '../base/core/service.ts';
-import {planningProbes, readingOf} from '../base/core/snapshot.ts';
+import {readingOf} from '../base/core/snapshot.ts';
 import {t} from '../base/text/phrases.ts';
 import {controllersWith} from '../engine/config/hosts.ts';
-import type {Action, ActionContext} from './action.ts';
+import type {ActionContext} from './action.ts';
 import {operatedServices} from './services.ts';
 import type {StopInput, StopPart} from './stop-part.ts';
 
@@ -94,5 +94,3 @@ function unreachableControllers({snapshot, config, overrides, input}: ActionCont
 function notStoppable(service: ServiceId): Finding {
   return {code: 'ServiceNotStoppable', level: 'critical', where: 'cluster', service, params: {service}};
 }
-
-export const stopAction: Action<StopInput> = {id: 'stop', needs: planningProbes, plan: planStop};

@@ -3,13 +3,14 @@
 import type {Finding} from '../base/core/finding.ts';
 import type {Plan, PlanResult} from '../base/core/plan.ts';
 import {type ProbeId, readingOf} from '../base/core/snapshot.ts';
+import {testNames} from '../base/text/actions/testing.ts';
 import {t} from '../base/text/phrases.ts';
 import {controllersWith} from '../engine/config/hosts.ts';
 import type {ClusterConfig} from '../engine/config/schema.ts';
 import type {ActionContext} from './action.ts';
 import {operatedServices} from './services.ts';
 import {backupScenario} from './test/backup.ts';
-import {type Scenario, type TestName, testNames} from './test/scenario.ts';
+import type {Scenario, TestName} from './test/scenario.ts';
 
 /** `all`, or one of `testNames`. */
 export type TestInput = {

@@ -1,12 +1,11 @@
 // Plans `undo`. It runs, in reverse order, the undo operations that a run's own plan recorded for the steps that
 // changed something.
 
-import type {ActionInput} from '../base/core/action-form.ts';
 import {asFinding, type Finding, type FindingArgs, type FindingCode} from '../base/core/finding.ts';
 import type {Plan, PlanResult, Stage, Step} from '../base/core/plan.ts';
 import type {RunProgress} from '../base/core/run-progress.ts';
 import {t} from '../base/text/phrases.ts';
-import type {ActionContext} from './action.ts';
+import type {ActionContext, InputOf} from './action.ts';
 
 /** Only reachability is needed, because every operation checks the current state itself before it acts. */
 export const undoNeeds = ['reach'] as const;
@@ -15,10 +14,10 @@ export const undoNeeds = ['reach'] as const;
  * Undo never runs automatically. It is refused if the run is still in progress, or changed nothing that can be undone.
  */
 export function planUndo(
-  {input, overrides, config, runIsOver}: ActionContext<ActionInput>,
+  {input, overrides, config, runIsOver}: ActionContext<InputOf<'undo'>>,
   progress: RunProgress | undefined,
 ): PlanResult {
-  const run = String(input['run'] ?? '');
+  const {run} = input;
   const started = progress?.started ?? null;
   if (progress === undefined || started === null) return refused('UndoRunUnknown', run);
   const {plan, cluster} = started;

@@ -1,8 +1,9 @@
 // The plan of `start --degraded`, and the findings that name it. test/long/degraded-start.test.ts runs it.
 
 import {describe, expect, it} from 'vitest';
-import {readRange} from '../../src/actions/read-input.ts';
+import {parseInput} from '../../src/actions/parse-input.ts';
 import {planSetup} from '../../src/actions/setup.ts';
+import {formActions} from '../../src/base/text/action-forms.ts';
 import {withDegradedRemedy} from '../../src/engine/monitor/remedies.ts';
 import {startRange} from '../../src/terminal/cli/setup.ts';
 import {codesOf, lost, planOf, seen, withReadings} from './support/cluster.ts';
@@ -10,7 +11,12 @@ import {configWith, servingCluster} from './support/serving-cluster.ts';
 
 const config = configWith(3);
 const plan = (snapshot, options = {}) =>
-  planSetup({snapshot, config, input: readRange(startRange({degraded: true, ...options})), overrides: []});
+  planSetup({
+    snapshot,
+    config,
+    input: parseInput('phases', formActions.phases.fields, startRange({degraded: true, ...options})),
+    overrides: [],
+  });
 
 /** server1 has pinged these controllers, and no service has any evidence about them. */
 function withUnreachable(hosts, {respondsToPing = false, snapshot = servingCluster()} = {}) {

@@ -6,8 +6,9 @@ import {tmpdir} from 'node:os';
 import fc from 'fast-check';
 import {describe, expect, it, onTestFinished} from 'vitest';
 import {shellProgram} from '../../src/actions/command-operations.ts';
+import {parseInput} from '../../src/actions/parse-input.ts';
 import {planNodes} from '../../src/actions/slurm/nodes.ts';
-import {readReservationInput} from '../../src/actions/slurm/reservations.ts';
+import {formActions} from '../../src/base/text/action-forms.ts';
 import {planOf, seen, withReadings} from './support/cluster.ts';
 import {config, controller, healthy} from './support/healthy.ts';
 
@@ -128,7 +129,7 @@ describe('nodes whose reason says that GPUs were missing', () => {
 
 describe('the start of a reservation', () => {
   const startOf = (start: string) =>
-    readReservationInput({name: 'a', nodes: 'n1', time: '1h', start}).settings.find((each) => each.startsWith('Start'));
+    `StartTime=${parseInput('slurm-reservation', formActions['slurm-reservation'].fields, {name: 'a', mode: 'create', nodes: 'n1', time: '1h', start}).start}`;
 
   it.each([
     ['now+2h', 'now+2hours'],

@@ -1,7 +1,6 @@
 // Plans `backup`: the database backups and, if a restic repository is configured, a snapshot of the cluster. Also plans
 // `backup list` and `backup verify`.
 
-import type {ActionInput} from '../../base/core/action-form.ts';
 import {script} from '../../base/core/argv.ts';
 import type {Finding} from '../../base/core/finding.ts';
 import type {Text} from '../../base/core/message.ts';
@@ -10,10 +9,9 @@ import type {HostName} from '../../base/core/service.ts';
 import {readingOf} from '../../base/core/snapshot.ts';
 import {t} from '../../base/text/phrases.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
-import type {ActionContext} from '../action.ts';
+import type {ActionContext, InputOf} from '../action.ts';
 import {runAlways, verifyCommand} from '../command-operations.ts';
 import {criticalFinding, unreadControllerFindings} from '../common-findings.ts';
-import {inputError} from '../input-validation.ts';
 import {dumpStages, installBackupScript, leftOutNotes, noSyncedDatabase} from '../mariadb/backup.ts';
 import {backupsOn, syncedControllers} from '../mariadb/backup-steps.ts';
 import {checkBackupsComplete, verifyNewestBackups} from '../mariadb/verify-backups.ts';
@@ -42,14 +40,12 @@ export function chooseSnapshotHost({
   );
 }
 
-type Context = ActionContext<ActionInput>;
+type Context = ActionContext<InputOf<'backup'>>;
 
 export function planClusterBackup(context: Context): PlanResult {
   const {mode} = context.input;
   if (mode === undefined) return planTake(context);
-  if (mode === 'verify') return planVerify(context);
-  if (mode === 'list') return planList(context);
-  throw inputError('backup', t('{given}: must be one of {names}', {given: String(mode), names: 'verify, list'}));
+  return mode === 'verify' ? planVerify(context) : planList(context);
 }
 
 function planTake({snapshot, config}: Context): PlanResult {

@@ -3,19 +3,11 @@
 
 import {programText} from '../../assets.ts';
 import {type Argv, withConstants} from '../../base/core/argv.ts';
-import {HpchaError} from '../../base/core/error.ts';
 import type {Plan, PlanResult, Stage} from '../../base/core/plan.ts';
-import type {HostName} from '../../base/core/service.ts';
 import type {ProbeId} from '../../base/core/snapshot.ts';
 import {t} from '../../base/text/phrases.ts';
-import type {ActionContext} from '../action.ts';
+import type {ActionContext, InputOf} from '../action.ts';
 import {step} from '../step.ts';
-
-export type FirstContactInput = {
-  /** One line of an authorized_keys file. */
-  readonly key: string;
-  readonly hosts: readonly HostName[];
-};
 
 export const firstContactNeeds: readonly ProbeId[] = ['reach'];
 
@@ -34,7 +26,7 @@ const hasKey = `${home} && grep -qxF -- "$1" .ssh/authorized_keys`;
 const addKey = withConstants(programText('host/add-key.sh'), {home});
 
 /** Adds one line to the login user's `authorized_keys` on each host, unless it is already there. */
-export function planFirstContact({config, input}: ActionContext<FirstContactInput>): PlanResult {
+export function planFirstContact({config, input}: ActionContext<InputOf<'first-contact'>>): PlanResult {
   const {key, hosts} = input;
   const argvFor = (script: string): Argv => ['sh', '-c', asLoginUser, 'sh', script, key];
   const plan: Plan = {
@@ -60,16 +52,4 @@ export function planFirstContact({config, input}: ActionContext<FirstContactInpu
     decidedBy: {hosts: hosts.join(' ')},
   };
   return {kind: 'plan', plan};
-}
-
-/** `hosts` is a list of names separated by spaces. */
-export function readFirstContact({key, hosts}: Readonly<Record<string, unknown>>): FirstContactInput {
-  // The key becomes a line of authorized_keys, so it must be exactly one key on one line, without options.
-  if (typeof key === 'string' && typeof hosts === 'string' && /^(ssh|ecdsa|sk)-[\w@.-]+ [\w+/=]+ [^\s]+$/.test(key))
-    return {key, hosts: hosts.split(' ')};
-  throw new HpchaError({
-    code: 'usage',
-    where: 'first-contact',
-    what: t('a valid public key and a list of hosts are required'),
-  });
 }

@@ -172,7 +172,7 @@ function vipIsFree(config: ClusterConfig): Check {
   return check('vip-not-foreign', vipArgs(config));
 }
 
-function vipArgs(config: ClusterConfig): Check['args'] {
+function vipArgs(config: ClusterConfig): {vip: string; hosts: readonly HostName[]} {
   return {vip: config.network.vip, hosts: controllersWith(config, 'keepalived').map(({hostname}) => hostname)};
 }
 

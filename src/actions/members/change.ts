@@ -1,8 +1,6 @@
 // The input of the `node` action, and the facts that its stages derive from it.
 
-import type {ActionInput} from '../../base/core/action-form.ts';
 import {type HostName, majorityOf} from '../../base/core/service.ts';
-import {expandHostlist} from '../../base/core/slurm-hostlist.ts';
 import {isController, withoutHosts} from '../../engine/config/hosts.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {ActionContext} from '../action.ts';
@@ -27,11 +25,6 @@ export type MembershipChange = ActionContext<MembershipInput> & {
   readonly changesControllers: boolean;
   readonly removedComputeNodes: readonly HostName[];
 };
-
-/** `comes` and `goes` are the stored names of the two host lists. */
-export function readMembershipInput({comes = '', goes = ''}: ActionInput): MembershipInput {
-  return {added: expandHostlist(String(comes)), removed: expandHostlist(String(goes))};
-}
 
 export function describeChange(context: ActionContext<MembershipInput>): MembershipChange {
   const {config, input} = context;

@@ -1,6 +1,5 @@
 // Plans `rotate`: replaces one group of secrets while the cluster serves (docs/operate/secrets.md).
 
-import type {ActionInput} from '../../base/core/action-form.ts';
 import {type Finding, withoutField} from '../../base/core/finding.ts';
 import type {PlanResult} from '../../base/core/plan.ts';
 import {readingValue} from '../../base/core/reading.ts';
@@ -39,10 +38,6 @@ export const rotateNeeds: readonly ProbeId[] = ['reach', 'host', 'survey', 'mari
 /** Slurm's first unit is munge, which keeps running while Slurm is stopped. */
 function mainUnitOf(service: ManagedService): string {
   return service === 'slurm' ? 'slurmctld.service' : `${serviceTable[service].units[0]}.service`;
-}
-
-export function readRotate({secret}: ActionInput): RotateInput {
-  return {secret: String(secret)};
 }
 
 /**

@@ -1,6 +1,5 @@
 // The `slurm-node` action: drains, resumes or reboots compute nodes.
 
-import type {ActionInput} from '../../base/core/action-form.ts';
 import type {Finding} from '../../base/core/finding.ts';
 import type {Operation} from '../../base/core/operation.ts';
 import type {PlanResult} from '../../base/core/plan.ts';
@@ -13,7 +12,7 @@ import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {ActionContext} from '../action.ts';
 import {exitsZero, idempotentProgram, shellProgram} from '../command-operations.ts';
 import {hostnames} from '../hostnames.ts';
-import {inputError, requiredText} from '../input-validation.ts';
+import {inputError} from '../input-validation.ts';
 import {alwaysRun, planSlurmCommand} from './command-plan.ts';
 import {slurmPaths} from './paths.ts';
 
@@ -116,20 +115,4 @@ function planReboot(context: ActionContext<NodeInput>): PlanResult {
       'Nothing. Running jobs finish normally. Nodes that are already drained or down stay so after the reboot.',
     ),
   });
-}
-
-/** Accepts only Slurm's notation for node names and lists, so nothing else reaches its command line. */
-export function readNodeInput({nodes, mode, why}: ActionInput): NodeInput {
-  const names = requiredText('slurm-node', 'nodes', nodes);
-  if (!/^[A-Za-z0-9][A-Za-z0-9_.,[\]-]{0,500}$/.test(names))
-    throw inputError(
-      'slurm-node',
-      t('--nodes {given}: expected a node name or list, such as node001 or node[001-064]', {given: names}),
-    );
-  if (mode !== 'drain' && mode !== 'resume' && mode !== 'reboot')
-    throw inputError(
-      'slurm-node',
-      t('--mode {given} is not valid. Use one of: {names}', {given: String(mode), names: 'drain, resume, reboot'}),
-    );
-  return {nodes: names, mode, why: mode !== 'resume' ? requiredText('slurm-node', 'why', why).slice(0, 200) : ''};
 }

@@ -6,14 +6,13 @@ import type {Finding} from '../../base/core/finding.ts';
 import {concat, type Text} from '../../base/core/message.ts';
 import type {Stage, Step} from '../../base/core/plan.ts';
 import type {HostName} from '../../base/core/service.ts';
-import {managedServices} from '../../base/core/service.ts';
 import type {Snapshot} from '../../base/core/snapshot.ts';
+import {testNames} from '../../base/text/actions/testing.ts';
 import {t} from '../../base/text/phrases.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {step} from '../step.ts';
 
 /** The names that `--test` accepts. */
-export const testNames = [...managedServices, 'backup'] as const;
 export type TestName = (typeof testNames)[number];
 
 export type Scenario = {

@@ -1,7 +1,6 @@
 // Plans `uninstall`, for the whole cluster or for one host that has left it. For such a host, the command
 // (cli/uninstall.ts) adds an entry to the configuration in memory, so that the host can be reached.
 
-import type {ActionInput} from '../../base/core/action-form.ts';
 import type {Finding} from '../../base/core/finding.ts';
 import type {EvidenceTable, PlanResult} from '../../base/core/plan.ts';
 import type {HostName} from '../../base/core/service.ts';
@@ -11,7 +10,7 @@ import {t} from '../../base/text/phrases.ts';
 import {isBuiltByOthers} from '../../engine/cluster/ownership.ts';
 import {controllerNamed, hostNamed} from '../../engine/config/hosts.ts';
 import {isWithin, siteMounts} from '../../engine/config/storage.ts';
-import type {ActionContext} from '../action.ts';
+import type {ActionContext, InputOf} from '../action.ts';
 import {criticalFinding} from '../common-findings.ts';
 import {hostnames} from '../hostnames.ts';
 import {inSequence, noStages} from '../plan-fragment.ts';
@@ -29,17 +28,12 @@ import {
   type Uninstallation,
 } from './stages.ts';
 
-export type UninstallInput = {readonly formerHost: HostName | undefined; readonly purge: boolean};
-type Context = ActionContext<UninstallInput>;
-
-export function readUninstall({host, purge}: ActionInput): UninstallInput {
-  return {formerHost: typeof host === 'string' ? host : undefined, purge: purge === true};
-}
+type Context = ActionContext<InputOf<'uninstall'>>;
 
 /** After a failed run, the same command removes whatever is left. */
 export function planUninstall(context: Context): PlanResult {
   const {snapshot, config, input} = context;
-  const {formerHost, purge} = input;
+  const {host: formerHost, purge} = input;
   const hosts = formerHost === undefined ? hostnames(plannedHosts(snapshot, config)) : [formerHost];
   const uninstallation: Uninstallation = {snapshot, config, hosts, formerHost};
   const findings = blockers(context, hosts);
@@ -82,7 +76,7 @@ function blockers({snapshot, config, input}: Context, hosts: readonly HostName[]
   if (unreachable.length > 0) return unreachable;
   if (isBuiltByOthers(snapshot)) return [criticalFinding('UninstallNotOurs', {})];
   const {mount_point, volume_name} = config.storage.gluster;
-  const deletesVolume = input.purge && input.formerHost === undefined;
+  const deletesVolume = input.purge && input.host === undefined;
   const backups = [config.backup.path, config.backup.repository];
   const path = backups.find((each) => isWithin(each ?? '', mount_point));
   if (deletesVolume && path !== undefined) return [criticalFinding('UninstallBackupsOnVolume', {path})];
@@ -97,7 +91,7 @@ function blockers({snapshot, config, input}: Context, hosts: readonly HostName[]
       .map(({name}) => name)
       .filter((name) => name !== volume_name)
       .join(', ');
-    const mayBeOurPool = host === input.formerHost || controllerNamed(config, host)?.services.glusterfs === true;
+    const mayBeOurPool = host === input.host || controllerNamed(config, host)?.services.glusterfs === true;
     return mayBeOurPool && volumes !== '' ? [criticalFinding('UninstallOtherVolumes', {volumes}, host)] : [];
   });
 }

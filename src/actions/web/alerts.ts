@@ -1,6 +1,5 @@
 // Plans `test-alerts` and `silence`, which act on the alerts that the controllers send.
 
-import type {ActionInput} from '../../base/core/action-form.ts';
 import {script} from '../../base/core/argv.ts';
 import {executablePath} from '../../base/core/executable-path.ts';
 import type {Text} from '../../base/core/message.ts';
@@ -9,13 +8,13 @@ import {readingOf} from '../../base/core/snapshot.ts';
 import {silencesDirectory} from '../../base/core/web/services.ts';
 import {t} from '../../base/text/phrases.ts';
 import {controllerNamed, observersOf} from '../../engine/config/hosts.ts';
-import type {ActionContext} from '../action.ts';
+import type {ActionContext, InputOf} from '../action.ts';
 import {neverSkip} from '../command-operations.ts';
 import {inputError} from '../input-validation.ts';
 import type {StepSpec} from '../step.ts';
 import {check, step} from '../step.ts';
 
-export function planTestAlerts(context: ActionContext<ActionInput>): PlanResult {
+export function planTestAlerts(context: ActionContext<object>): PlanResult {
   return planOnAlertingHosts(context, 'test-alerts', t('send a test alert'), {
     operation: {kind: 'verify', act: {via: 'exec', argv: [executablePath, 'send-test-alert']}},
     timeoutMs: 90_000,
@@ -23,11 +22,9 @@ export function planTestAlerts(context: ActionContext<ActionInput>): PlanResult 
 }
 
 /** Throws an HpchaError with the code `usage` for invalid input. */
-export function planSilence(context: ActionContext<ActionInput>): PlanResult {
+export function planSilence(context: ActionContext<InputOf<'silence'>>): PlanResult {
   const {hours, host} = context.input;
-  if (typeof hours !== 'number' || hours < 0 || hours > 720)
-    throw inputError('silence', t('--hours {hours}: must be from 0 to 720', {hours: String(hours)}));
-  const about = host ? controllerNamed(context.config, String(host))?.hostname : 'all';
+  const about = host ? controllerNamed(context.config, host)?.hostname : 'all';
   if (about === undefined) throw inputError('silence', t('unknown controller {host}', {host: String(host)}));
   const path = `${silencesDirectory}/${about}`;
   const argv = script(
@@ -43,7 +40,7 @@ export function planSilence(context: ActionContext<ActionInput>): PlanResult {
 }
 
 function planOnAlertingHosts(
-  {snapshot, config}: ActionContext<ActionInput>,
+  {snapshot, config}: ActionContext<object>,
   action: string,
   title: Text,
   stepFields: Omit<StepSpec, 'stage' | 'on' | 'title'>,

@@ -20,15 +20,6 @@ export const resetNeeds: readonly ProbeId[] = ['reach', 'mariadb', 'web'];
 /** The process that starts the run generates the password. The plan contains only this name. */
 export const newPasswordSecret = 'once.web_password';
 
-/**
- * The user names that Auth accepts (src/portal/auth/user.ts). None starts with a dash, so none can be mistaken for a flag.
- */
-const userName = /^[a-z0-9][a-z0-9._@-]{0,63}$/;
-
-export function isUserName(text: string): boolean {
-  return userName.test(text);
-}
-
 /** Runs on one controller, because all share the database. Refuses if no reachable controller has the web services. */
 export function planResetPassword({snapshot, config, input: {user}}: ActionContext<ResetInput>): PlanResult {
   const on = chooseHost(snapshot, config);

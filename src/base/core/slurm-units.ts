@@ -52,3 +52,9 @@ export function toSlurmStart(text: string): string {
   if (count === undefined) return text.replace(' ', 'T');
   return `now+${count}${offsetUnits.find(([, spelling]) => spelling.test(unit))?.[0] ?? unit}`;
 }
+
+/** scontrol expects memory in megabytes. Text that is no amount of memory is returned unchanged. */
+export function toMegabytes(text: string): string {
+  const [, amount, unit] = /^(\d+)([KMGT])$/.exec(toSlurmMemory(text)) ?? [];
+  return unit === undefined ? text : String(Math.ceil(Number(amount) * 1024 ** ('KMGT'.indexOf(unit) - 1)));
+}

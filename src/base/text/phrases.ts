@@ -3,6 +3,7 @@
 
 import {Phrase} from '../core/message.ts';
 import {createPhraseMaker} from '../core/message-catalogue.ts';
+import {actionPhrases} from './action-forms.ts';
 import {actionsPhrases} from './phrases/actions.ts';
 import {actionsAdoptPhrases} from './phrases/actions-adopt.ts';
 import {actionsArchivePhrases} from './phrases/actions-archive.ts';
@@ -40,6 +41,7 @@ import {workloadPhrases} from './phrases/workload.ts';
 
 const allTexts = () => ({
   ...commandLineTexts(),
+  ...actionPhrases(),
   ...actionsPhrases(),
   ...actionsAdoptPhrases(),
   ...actionsArchivePhrases(),

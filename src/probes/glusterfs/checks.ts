@@ -9,7 +9,7 @@ import type {Text} from '../../base/core/message.ts';
 import type {HostName} from '../../base/core/service.ts';
 import {t} from '../../base/text/phrases.ts';
 import type {CheckContext} from '../../engine/transport/host.ts';
-import {type CheckGroup, holds, listArg, no, numberArg, textArg, unknown, yes} from '../check-group.ts';
+import {type CheckGroup, holds, no, unknown, yes} from '../check-group.ts';
 import {inspect} from '../host/checks.ts';
 import {largestHealCount} from './heal-backlog.ts';
 import {parseHealSummary, parsePool, parseVolumeInfo, parseVolumeStatus, type VolumeInfo} from './parse.ts';
@@ -42,77 +42,79 @@ async function countPeers(
 }
 
 export const glusterChecks = {
-  /** Argument: `count`. Holds if at least that many peers are connected and none is disconnected. */
-  'gluster-peers-connected': async (context, args, signal) => {
+  /** Holds if at least that many peers are connected and none is disconnected. */
+  'gluster-peers-connected': async (context, args: {count: number}, signal) => {
     const {connected, total, saw} = await countPeers(context, signal);
-    return holds(connected === total && connected >= numberArg(args, 'count'), saw);
+    return holds(connected === total && connected >= args.count, saw);
   },
 
-  /** Argument: `count`. Holds if at least that many peers are connected, even if others are not. */
-  'gluster-peers-at-least': async (context, args, signal) => {
+  /** Holds if at least that many peers are connected, even if others are not. */
+  'gluster-peers-at-least': async (context, args: {count: number}, signal) => {
     const {connected, saw} = await countPeers(context, signal);
-    return holds(connected >= numberArg(args, 'count'), saw);
+    return holds(connected >= args.count, saw);
   },
 
-  /** Argument: `volume`. */
-  'gluster-volume-started': async (context, args, signal) => {
-    const volume = await volumeNamed(context, textArg(args, 'volume'), signal);
-    if (volume === undefined) return no(t('volume {volume} does not exist', {volume: textArg(args, 'volume')}));
+  'gluster-volume-started': async (context, args: {volume: string}, signal) => {
+    const volume = await volumeNamed(context, args.volume, signal);
+    if (volume === undefined) return no(t('volume {volume} does not exist', {volume: args.volume}));
     return holds(volume.started, `${volume.name} is ${volume.started ? 'started' : 'not started'}`);
   },
 
   /** Arguments: `volume`, `replica`, `bricks` (as `host:/path`). */
-  'gluster-volume-shape': async (context, args, signal) => {
-    const volume = await volumeNamed(context, textArg(args, 'volume'), signal);
-    if (volume === undefined) return no(t('volume {volume} does not exist', {volume: textArg(args, 'volume')}));
-    const same = [...volume.bricks].sort().join(' ') === [...listArg(args, 'bricks')].sort().join(' ');
+  'gluster-volume-shape': async (
+    context,
+    args: {volume: string; replica: number; bricks: readonly string[]},
+    signal,
+  ) => {
+    const volume = await volumeNamed(context, args.volume, signal);
+    if (volume === undefined) return no(t('volume {volume} does not exist', {volume: args.volume}));
+    const same = [...volume.bricks].sort().join(' ') === [...args.bricks].sort().join(' ');
     const saw = `${volume.type}, replica ${volume.replicaCount}: ${volume.bricks.join(' ')}`;
-    return holds(same && volume.replicaCount === numberArg(args, 'replica'), saw);
+    return holds(same && volume.replicaCount === args.replica, saw);
   },
 
   /** Arguments: `volume`, `bricks` (a count). Holds if the volume has that many bricks and all are online. */
-  'gluster-bricks-online': (context, args, signal) =>
+  'gluster-bricks-online': (context, args: {volume: string; bricks: number}, signal) =>
     unknownWhileLocked(async () => {
-      const volume = textArg(args, 'volume');
+      const {volume} = args;
       const {bricks} = parseVolumeStatus(await glusterXml(context, ['volume', 'status', volume], signal), context.host);
       const down = [...bricks].filter(([, {online}]) => !online).map(([name]) => name);
       if (down.length > 0) return no(t('offline: {bricks}', {bricks: down.join(', ')}));
-      return holds(bricks.size === numberArg(args, 'bricks'), t('{count} bricks are online', {count: bricks.size}));
+      return holds(bricks.size === args.bricks, t('{count} bricks are online', {count: bricks.size}));
     }),
 
-  /** Argument: `volume`. Holds if every brick reports that no heals are pending. */
-  'gluster-heal-zero': (context, args, signal) => nothingToHeal(context, textArg(args, 'volume'), signal),
+  /** Holds if every brick reports that no heals are pending. */
+  'gluster-heal-zero': (context, args: {volume: string}, signal) => nothingToHeal(context, args.volume, signal),
 
   /**
-   * Arguments: `volume`, `leaving`. Holds if no pending heal can depend on the brick of the leaving controller. A brick
+   * Holds if no pending heal can depend on the brick of the leaving controller. A brick
    * without a process cannot be a heal source.
    */
-  'gluster-brick-spare': async (context, args, signal) => {
-    const host = textArg(args, 'leaving');
+  'gluster-brick-spare': async (context, args: {volume: string; leaving: string}, signal) => {
+    const host = args.leaving;
     const {exitCode} = await inspect({...context, host}, ['pgrep', '-x', 'glusterfsd'], signal);
     if (exitCode === 1) return yes(t('no brick process is running on {host}', {host}));
-    return nothingToHeal(context, textArg(args, 'volume'), signal);
+    return nothingToHeal(context, args.volume, signal);
   },
 
   /**
-   * Arguments: `volume`, `path`. Holds if this controller's brick is fully healed. A missing or empty brick also
+   * Holds if this controller's brick is fully healed. A missing or empty brick also
    * passes, because it cannot heal until it is replaced.
    */
-  'gluster-caught-up': async (context, args, signal) => {
-    const path = textArg(args, 'path');
+  'gluster-caught-up': async (context, {path, volume}: {volume: string; path: string}, signal) => {
     const found = await brickState(context, path, signal);
     if (found === 'absent' || found === 'blank')
       return yes(t('{path} is missing or empty; run replace-brick --host {host}', {path, host: context.host}));
-    return nothingToHeal(context, textArg(args, 'volume'), signal);
+    return nothingToHeal(context, volume, signal);
   },
 
   /**
-   * Arguments: `path`, `others`. Fails if the directory is on the root filesystem here but on a separate disk on the
+   * Fails if the directory is on the root filesystem here but on a separate disk on the
    * other hosts. An unmounted disk looks like an empty one. Data written in its place would fill the root filesystem
    * and be hidden by the next mount.
    */
-  'gluster-brick-disk': async (context, args, signal) => {
-    const path = textArg(args, 'path');
+  'gluster-brick-disk': async (context, args: {path: string; others: readonly string[]}, signal) => {
+    const {path} = args;
     const mountOf = async (host: HostName): Promise<string> => {
       const output = await inspect(
         {...context, host},
@@ -125,7 +127,7 @@ export const glusterChecks = {
     if (own === '')
       return unknown(t('cannot determine the filesystem of {path} on {host}', {host: context.host, path}));
     if (own !== '/') return yes(`${path} is on ${own}`);
-    const others = await Promise.all(listArg(args, 'others').map(async (host) => ({host, mount: await mountOf(host)})));
+    const others = await Promise.all(args.others.map(async (host) => ({host, mount: await mountOf(host)})));
     const unresponsive = others.filter(({mount}) => mount === '').map(({host}) => host);
     if (others.some(({mount}) => mount === '/'))
       return yes(t('{path} is on the root filesystem, as on another controller', {path}));
@@ -141,11 +143,10 @@ export const glusterChecks = {
   },
 
   /**
-   * Argument: `path`. Holds if `gluster volume start force` is safe for this brick. glusterd skips a missing directory.
+   * Holds if `gluster volume start force` is safe for this brick. glusterd skips a missing directory.
    * But it marks an empty one as a brick, which then counts as a complete replica and is never healed.
    */
-  'gluster-brick-known': async (context, args, signal) => {
-    const path = textArg(args, 'path');
+  'gluster-brick-known': async (context, {path}: {path: string}, signal) => {
     const found = await brickState(context, path, signal);
     const {host} = context;
     if (found === 'used') return yes(t('{path} is a brick', {path}));
@@ -160,9 +161,8 @@ export const glusterChecks = {
     );
   },
 
-  /** Argument: `path`. Holds unless the brick's directory is missing. */
-  'gluster-brick-exists': async (context, args, signal) => {
-    const path = textArg(args, 'path');
+  /** Holds unless the brick's directory is missing. */
+  'gluster-brick-exists': async (context, {path}: {path: string}, signal) => {
     if ((await brickState(context, path, signal)) !== 'absent') return yes(path);
     return no(
       t('{path} does not exist on {host}. Mount its disk. If the disk is new, run replace-brick --host {host}.', {
@@ -172,9 +172,8 @@ export const glusterChecks = {
     );
   },
 
-  /** Arguments: `path`, `volume`. Holds if the directory is empty or missing, so no volume has used it. */
-  'gluster-brick-unused': async (context, args, signal) => {
-    const path = textArg(args, 'path');
+  /** Holds if the directory is empty or missing, so no volume has used it. */
+  'gluster-brick-unused': async (context, {path}: {path: string; volume?: string}, signal) => {
     const output = await inspect(
       context,
       ['find', '-H', path, '-mindepth', '1', '-maxdepth', '1', '-print', '-quit'],

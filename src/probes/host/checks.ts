@@ -5,7 +5,7 @@ import {HpchaError, isHpchaError, isNoResponse} from '../../base/core/error.ts';
 import {concat} from '../../base/core/message.ts';
 import {t} from '../../base/text/phrases.ts';
 import type {CheckContext, Output} from '../../engine/transport/host.ts';
-import {type CheckGroup, holds, listArg, no, numberArg, textArg, yes} from '../check-group.ts';
+import {type CheckGroup, holds, no, yes} from '../check-group.ts';
 
 const readTimeoutMs = 10_000;
 
@@ -39,21 +39,19 @@ async function unitState(context: CheckContext, unit: string, signal: AbortSigna
 }
 
 export const hostChecks = {
-  /** Argument: `unit`. */
-  'unit-active': async (context, args, signal) => {
-    const state = await unitState(context, textArg(args, 'unit'), signal);
-    return holds(state === 'active', `${textArg(args, 'unit')} is ${state}`);
+  'unit-active': async (context, args: {unit: string}, signal) => {
+    const state = await unitState(context, args.unit, signal);
+    return holds(state === 'active', `${args.unit} is ${state}`);
   },
 
-  /** Argument: `unit`. A failed unit also counts as inactive. */
-  'unit-inactive': async (context, args, signal) => {
-    const state = await unitState(context, textArg(args, 'unit'), signal);
-    return holds(['inactive', 'failed'].includes(state), `${textArg(args, 'unit')} is ${state}`);
+  /** A failed unit also counts as inactive. */
+  'unit-inactive': async (context, args: {unit: string}, signal) => {
+    const state = await unitState(context, args.unit, signal);
+    return holds(['inactive', 'failed'].includes(state), `${args.unit} is ${state}`);
   },
 
-  /** Argument: `names`. Holds if dpkg lists all of them as installed. */
-  'packages-installed': async (context, args, signal) => {
-    const names = listArg(args, 'names');
+  /** Holds if dpkg lists all of them as installed. */
+  'packages-installed': async (context, {names}: {names: readonly string[]}, signal) => {
     const output = await inspect(
       context,
       ['dpkg-query', '-W', '-f', '${Package} ${db:Status-Status}\\n', ...names],
@@ -66,19 +64,18 @@ export const hostChecks = {
       : no(t('not installed: {names}', {names: missing.join(', ')}));
   },
 
-  /** Argument: `argv`. Holds if the command exits with 0. */
-  'command-succeeds': async (context, args, signal) => {
-    const [program = 'false', ...words] = listArg(args, 'argv');
+  /** Holds if the command exits with 0. */
+  'command-succeeds': async (context, args: {argv: readonly string[]}, signal) => {
+    const [program = 'false', ...words] = args.argv;
     const output = await context.inspector(context.host).inspect([program, ...words], {timeoutMs: 12_000}, signal);
     return holds(output.exitCode === 0, `${output.stdout}${output.stderr}`.trim().slice(-600));
   },
-  /** Argument: `state`. */
-  'power-is': async (context, args, signal) => {
+  'power-is': async (context, args: {state: string}, signal) => {
     const state = await context.inspector(context.host).powerState(signal);
-    return holds(state === textArg(args, 'state'), `BMC: ${state}`);
+    return holds(state === args.state, `BMC: ${state}`);
   },
   /** The only sign that a host without a BMC has shut down. */
-  'ssh-closed': async (context, _args, signal) => {
+  'ssh-closed': async (context, _args: unknown, signal) => {
     try {
       await context.reader(context.host).ping(signal);
       return no(t('{host} still responds', {host: context.host}));
@@ -87,8 +84,7 @@ export const hostChecks = {
       throw thrown;
     }
   },
-  'path-exists': async (context, args, signal) => {
-    const path = textArg(args, 'path');
+  'path-exists': async (context, {path}: {path: string}, signal) => {
     const output = await inspect(context, ['test', '-e', path], signal);
     return holds(
       output.exitCode === 0,
@@ -96,10 +92,10 @@ export const hostChecks = {
     );
   },
 
-  /** Arguments: `path`, `seconds`. Holds if the file was modified within that time, by the host's clock. */
-  'file-fresh': async (context, args, signal) => {
-    const path = textArg(args, 'path');
-    const within = numberArg(args, 'seconds');
+  /** Holds if the file was modified within that time, by the host's clock. */
+  'file-fresh': async (context, args: {path: string; seconds: number}, signal) => {
+    const {path} = args;
+    const within = args.seconds;
     const output = await inspect(
       context,
       ['sh', '-c', 'echo $(($(date +%s) - $(stat -c %Y "$1")))', 'hpcha-age', path],
@@ -110,31 +106,28 @@ export const hostChecks = {
     return holds(age <= within, t('{path} is {seconds} s old', {path, seconds: age}));
   },
 
-  /** Argument: `port`. Holds if a process listens on it. */
-  'port-open': async (context, args, signal) => {
-    const port = numberArg(args, 'port');
+  /** Holds if a process listens on it. */
+  'port-open': async (context, {port}: {port: number}, signal) => {
     const output = await inspect(context, ['ss', '-Hltn', `sport = :${port}`], signal);
     const open = output.exitCode === 0 && output.stdout.trim() !== '';
     return holds(open, open ? t('port {port} is open', {port}) : t('nothing is listening on port {port}', {port}));
   },
 
-  /** Arguments: `path`, and optionally `fstype`. Reads /proc/mounts and never touches the mount, which may hang. */
-  mounted: async (context, args, signal) => {
-    const path = textArg(args, 'path');
+  /** Reads /proc/mounts and never touches the mount, which may hang. */
+  mounted: async (context, {path, fstype}: {path: string; fstype?: string}, signal) => {
     const types = await mountedTypes(context, path, signal);
     const type = types.at(-1);
-    const isMounted = args['fstype'] === undefined ? type !== undefined : type === textArg(args, 'fstype');
+    const isMounted = fstype === undefined ? type !== undefined : type === fstype;
     return holds(isMounted, concat`${path}: ${type ?? t('nothing is mounted')}`);
   },
 
-  /** Argument: `path`. Holds if nothing is mounted there. */
-  'not-mounted': async (context, args, signal) => {
-    const path = textArg(args, 'path');
+  /** Holds if nothing is mounted there. */
+  'not-mounted': async (context, {path}: {path: string}, signal) => {
     const types = await mountedTypes(context, path, signal);
     return holds(types.length === 0, concat`${path}: ${types.at(-1) ?? t('nothing is mounted')}`);
   },
 
-  'firewall-loaded': async (context, _args, signal) => {
+  'firewall-loaded': async (context, _args: unknown, signal) => {
     const output = await inspect(context, ['nft', 'list', 'table', 'inet', 'hpcha'], signal);
     const loaded = output.exitCode === 0;
     return holds(

@@ -1,23 +1,24 @@
 // The VIP and keepalived checks that plans may name.
 
-import type {Check, CheckResult} from '../../base/core/check.ts';
+import type {CheckResult} from '../../base/core/check.ts';
 import type {HostName} from '../../base/core/service.ts';
 import {sleep, throwIfCancelled} from '../../base/system/sleep.ts';
 import {t} from '../../base/text/phrases.ts';
 import type {CheckContext} from '../../engine/transport/host.ts';
-import {type CheckGroup, holds, listArg, no, numberArg, textArg} from '../check-group.ts';
+import {type CheckGroup, holds, no} from '../check-group.ts';
 import {addressesCommand, vipNeighbourCommand, vrrpMaintenancePath, vrrpStatePath} from './commands.ts';
 import {parseAddresses, parseNeighbour} from './parse.ts';
 
-type Args = Check['args'];
+type VipArgs = {vip: string; hosts: readonly HostName[]};
+type OwnerArgs = VipArgs & {owner: HostName};
 
 /**
  * Returns the controllers that have the VIP on an interface. Rejects if one does not respond: unknown is not absent.
  */
-async function owners(context: CheckContext, args: Args, signal: AbortSignal): Promise<readonly HostName[]> {
-  const argv = ['ip', '-o', '-4', 'addr', 'show', 'to', `${textArg(args, 'vip')}/32`] as const;
+async function owners(context: CheckContext, args: VipArgs, signal: AbortSignal): Promise<readonly HostName[]> {
+  const argv = ['ip', '-o', '-4', 'addr', 'show', 'to', `${args.vip}/32`] as const;
   const seen = await Promise.all(
-    listArg(args, 'hosts').map(async (host) => {
+    args.hosts.map(async (host) => {
       const output = await context.inspector(host).inspect(argv, {timeoutMs: 5000}, signal);
       if (output.exitCode !== 0) throw new Error(`${host} did not list its addresses: ${output.stderr.trim()}`);
       return output.stdout.trim() === '' ? [] : [host];
@@ -26,18 +27,18 @@ async function owners(context: CheckContext, args: Args, signal: AbortSignal): P
   return seen.flat();
 }
 
-async function ownedOnce(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
+async function ownedOnce(context: CheckContext, args: VipArgs, signal: AbortSignal): Promise<CheckResult> {
   const found = await owners(context, args, signal);
-  const vip = textArg(args, 'vip');
+  const {vip} = args;
   if (found.length === 0) return no(t('no controller holds {vip}', {vip}));
   return holds(found.length === 1, `${found.join(' and ')} ${found.length === 1 ? 'holds' : 'hold'} ${vip}`);
 }
 
-/** Argument: `owner`. Holds if only that controller has the VIP. */
-async function ownedBy(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
+/** Holds if only that controller has the VIP. */
+async function ownedBy(context: CheckContext, args: OwnerArgs, signal: AbortSignal): Promise<CheckResult> {
   const found = await owners(context, args, signal);
   return holds(
-    found.length === 1 && found[0] === textArg(args, 'owner'),
+    found.length === 1 && found[0] === args.owner,
     found.length === 0
       ? t('no controller holds the VIP')
       : `${found.join(' and ')} ${found.length === 1 ? 'holds' : 'hold'} the VIP`,
@@ -47,11 +48,11 @@ async function ownedBy(context: CheckContext, args: Args, signal: AbortSignal): 
 const betweenSamplesMs = 300;
 
 /**
- * Arguments: `owner`, `samples`. Holds if only `owner` has the VIP in all samples
+ * Holds if only `owner` has the VIP in all samples
  * (docs/development/services.md#vip-move).
  */
-async function staysWithOwner(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
-  const wanted = numberArg(args, 'samples');
+async function staysWithOwner(context: CheckContext, args: OwnerArgs & {samples: number}, signal: AbortSignal) {
+  const wanted = args.samples;
   for (let sample = 1; sample <= wanted; sample += 1) {
     const seen = await ownedBy(context, args, signal);
     if (seen.holds !== 'yes')
@@ -59,23 +60,20 @@ async function staysWithOwner(context: CheckContext, args: Args, signal: AbortSi
     if (sample < wanted) await sleep(betweenSamplesMs, signal);
     throwIfCancelled(signal, 'probe');
   }
-  return holds(
-    true,
-    t('only {host} holds the VIP in {count} consecutive samples', {host: textArg(args, 'owner'), count: wanted}),
-  );
+  return holds(true, t('only {host} holds the VIP in {count} consecutive samples', {host: args.owner, count: wanted}));
 }
 
 /** Holds if the VIP is on no interface of this host. */
-async function notHere(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
+async function notHere(context: CheckContext, args: {vip: string}, signal: AbortSignal): Promise<CheckResult> {
   return holds((await owners(context, {...args, hosts: [context.host]}, signal)).length === 0, `on ${context.host}`);
 }
 
-/**
- * Argument: `owner`. Holds if the ARP entry of the VIP is the owner's MAC address. A ping must create the entry first.
- */
-async function arpEntryMatchesOwner(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
-  const vip = textArg(args, 'vip');
-  const owner = textArg(args, 'owner');
+/** Holds if the ARP entry of the VIP is the owner's MAC address. A ping must create the entry first. */
+async function arpEntryMatchesOwner(
+  context: CheckContext,
+  {vip, owner}: {vip: string; owner: string},
+  signal: AbortSignal,
+) {
   const [entry, addresses] = await Promise.all([
     context.inspector(context.host).inspect(vipNeighbourCommand(vip).argv, {timeoutMs: 5000}, signal),
     context.inspector(owner).inspect(addressesCommand.argv, {timeoutMs: 5000}, signal),
@@ -94,17 +92,17 @@ async function arpEntryMatchesOwner(context: CheckContext, args: Args, signal: A
   );
 }
 
-/** Argument: `state`. Compares it with the state that keepalived's notify script last wrote. */
-async function vrrpState(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
+/** Compares it with the state that keepalived's notify script last wrote. */
+async function vrrpState(context: CheckContext, args: {state: string}, signal: AbortSignal): Promise<CheckResult> {
   const line = (await context.inspector(context.host).readFile(vrrpStatePath, signal))?.content.trim() ?? '';
   const state = line.split(' ')[2] ?? 'no state';
-  return holds(state === textArg(args, 'state'), t('keepalived on {host} is {state}', {host: context.host, state}));
+  return holds(state === args.state, t('keepalived on {host} is {state}', {host: context.host, state}));
 }
 
 /** Verifies, before the VIP is first used, that no host outside the cluster responds on it. */
-async function notUsedByForeignHost(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
+async function notUsedByForeignHost(context: CheckContext, args: VipArgs, signal: AbortSignal): Promise<CheckResult> {
   const found = await owners(context, args, signal);
-  const vip = textArg(args, 'vip');
+  const {vip} = args;
   if (found.length > 0) return holds(true, `${found.join(' and ')} has ${vip}`);
   const argv = ['ping', '-n', '-c', '1', '-W', '1', vip] as const;
   const output = await context.inspector(context.host).inspect(argv, {timeoutMs: 5000}, signal);
@@ -121,7 +119,7 @@ async function notUsedByForeignHost(context: CheckContext, args: Args, signal: A
  * Holds if keepalived is in MASTER or BACKUP state, according to its notify script. FAULT is accepted only during
  * maintenance, or until phase 6 starts nginx.
  */
-async function participatesInVrrp(context: CheckContext, _args: Args, signal: AbortSignal): Promise<CheckResult> {
+async function participatesInVrrp(context: CheckContext, _args: unknown, signal: AbortSignal): Promise<CheckResult> {
   const inspector = context.inspector(context.host);
   const argv = ['systemctl', 'show', '--value', '-p', 'ActiveState', 'keepalived.service'] as const;
   const active = (await inspector.inspect(argv, {timeoutMs: 5000}, signal)).stdout.trim();
@@ -141,8 +139,7 @@ async function participatesInVrrp(context: CheckContext, _args: Args, signal: Ab
 }
 
 /** Holds if the VIP responds to a ping from this host. The ping crosses the network unless this host holds the VIP. */
-async function vipResponds(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
-  const vip = textArg(args, 'vip');
+async function vipResponds(context: CheckContext, {vip}: {vip: string}, signal: AbortSignal): Promise<CheckResult> {
   const argv = ['ping', '-n', '-c', '1', '-W', '1', vip] as const;
   const output = await context.inspector(context.host).inspect(argv, {timeoutMs: 5000}, signal);
   return holds(

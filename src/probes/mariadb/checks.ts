@@ -8,7 +8,7 @@ import {committedSeqno} from '../../engine/cluster/galera-seqno.ts';
 import {tlsModeOf} from '../../engine/cluster/galera-tls.ts';
 import {incomingHosts, inPrimary, zeroUuid} from '../../engine/cluster/mariadb.ts';
 import type {CheckContext, HostInspector} from '../../engine/transport/host.ts';
-import {type CheckGroup, holds, no, numberArg, textArg, unknown, yes} from '../check-group.ts';
+import {type CheckGroup, holds, no, unknown, yes} from '../check-group.ts';
 import {inspect} from '../host/checks.ts';
 import {
   datadir,
@@ -44,19 +44,19 @@ function describe(status: Status): string {
 }
 
 export const galeraChecks = {
-  'galera-primary': async (context, _args, signal) => {
+  'galera-primary': async (context, _args: unknown, signal) => {
     const status = await statusOf(context, signal);
     return holds(inPrimary(status), describe(status));
   },
 
   /** Holds if the server responds and is not in a Primary component. */
-  'galera-not-primary': async (context, _args, signal) => {
+  'galera-not-primary': async (context, _args: unknown, signal) => {
     const status = await statusOf(context, signal);
     return holds(!inPrimary(status), describe(status));
   },
 
   /** Holds if the node is Primary, Synced, connected and ready, so that it can serve clients and be a donor. */
-  'galera-synced': async (context, _args, signal) => {
+  'galera-synced': async (context, _args: unknown, signal) => {
     const status = await statusOf(context, signal);
     const ready = status['wsrep_ready'] === 'ON' && status['wsrep_connected'] === 'ON';
     const synced = inPrimary(status) && status['wsrep_local_state'] === '4';
@@ -67,33 +67,33 @@ export const galeraChecks = {
    * Arguments: `size`, the exact member count including any arbitrator, and `arbitrators`, how many more may have
    * joined.
    */
-  'galera-size': async (context, args, signal) => {
+  'galera-size': async (context, args: {size: number; arbitrators?: number}, signal) => {
     const status = await statusOf(context, signal);
     const primary = inPrimary(status);
-    const extraMembers = Number(status['wsrep_cluster_size'] ?? '') - numberArg(args, 'size');
-    const maxExtraMembers = args['arbitrators'] === undefined ? 0 : numberArg(args, 'arbitrators');
+    const extraMembers = Number(status['wsrep_cluster_size'] ?? '') - args.size;
+    const maxExtraMembers = args.arbitrators ?? 0;
     return holds(primary && extraMembers >= 0 && extraMembers <= maxExtraMembers, describe(status));
   },
 
   /** Argument: `size`, the minimum member count. */
-  'galera-at-least': async (context, args, signal) => {
+  'galera-at-least': async (context, args: {size: number}, signal) => {
     const status = await statusOf(context, signal);
-    const enough = Number(status['wsrep_cluster_size'] ?? '0') >= numberArg(args, 'size');
+    const enough = Number(status['wsrep_cluster_size'] ?? '0') >= args.size;
     return holds(inPrimary(status) && enough, describe(status));
   },
 
-  /** Arguments: `uuid`, `seqno`. Holds if the node has that state UUID and has committed at least that seqno. */
-  'galera-reached': async (context, args, signal) => {
+  /** Holds if the node has that state UUID and has committed at least that seqno. */
+  'galera-reached': async (context, args: {uuid: string; seqno: string}, signal) => {
     const status = await statusOf(context, signal);
     const uuid = status['wsrep_cluster_state_uuid'] ?? '';
     const committed = committedSeqno(status);
-    const hasReachedSeqno = committed !== undefined && committed >= BigInt(textArg(args, 'seqno'));
-    return holds(uuid === textArg(args, 'uuid') && hasReachedSeqno, `${uuid.slice(0, 8)} at ${committed ?? '?'}`);
+    const hasReachedSeqno = committed !== undefined && committed >= BigInt(args.seqno);
+    return holds(uuid === args.uuid && hasReachedSeqno, `${uuid.slice(0, 8)} at ${committed ?? '?'}`);
   },
 
   /** Argument: `with`, a controller. Holds if the node soon applies what that one has committed. A stalled node does not. */
-  'galera-caught-up': async (context, args, signal) => {
-    const other = textArg(args, 'with');
+  'galera-caught-up': async (context, args: {with: string}, signal) => {
+    const other = args.with;
     const wanted = committedSeqno(await readGaleraStatus(context.inspector(other), signal));
     if (wanted === undefined) return unknown(t('{host} reports no seqno', {host: other}));
     const own = await retry(async () => committedSeqno(await statusOf(context, signal)) ?? -1n, {
@@ -109,16 +109,16 @@ export const galeraChecks = {
   },
 
   /** Argument: `old`, a state UUID. Holds if the node now has a different one. */
-  'galera-new-history': async (context, args, signal) => {
+  'galera-new-history': async (context, args: {old: string}, signal) => {
     const status = await statusOf(context, signal);
     const uuid = status['wsrep_cluster_state_uuid'] ?? '';
-    const isNew = uuid !== '' && uuid !== zeroUuid && uuid !== textArg(args, 'old');
+    const isNew = uuid !== '' && uuid !== zeroUuid && uuid !== args.old;
     return holds(isNew, t('the state UUID is {uuid}', {uuid: uuid.slice(0, 8) || '?'}));
   },
 
   /** Argument: `as`, a controller. Holds if both nodes are in the same component with the same state UUID. */
-  'galera-same-cluster': async (context, args, signal) => {
-    const other = textArg(args, 'as');
+  'galera-same-cluster': async (context, args: {as: string}, signal) => {
+    const other = args.as;
     const [own, theirs] = await Promise.all([
       statusOf(context, signal),
       readGaleraStatus(context.inspector(other), signal),
@@ -134,15 +134,15 @@ export const galeraChecks = {
   },
 
   /** Holds if the running server uses TLS. With the argument `required`, it must also refuse plaintext. */
-  'galera-tls': async (context, args, signal) => {
+  'galera-tls': async (context, args: {required?: boolean}, signal) => {
     const rows = await context.inspector(context.host).query(galeraVariablesQuery, signal, {timeoutMs: 5_000});
     const mode = tlsModeOf(rows.find((row) => row['Variable_name'] === 'wsrep_provider_options')?.['Value'] ?? '');
-    if (mode === 'required' || (mode === 'optional' && args['required'] !== true)) return yes(`TLS: ${mode}`);
+    if (mode === 'required' || (mode === 'optional' && args.required !== true)) return yes(`TLS: ${mode}`);
     return no(t('the server accepts Galera connections without TLS; run `hpcha-tui setup`'));
   },
 
   /** Holds if there is no server process and no state transfer, and the unit is inactive or failed. */
-  'galera-at-rest': async (context, _args, signal) => {
+  'galera-at-rest': async (context, _args: unknown, signal) => {
     const processes = await inspect(context, galeraProcessesCommand().argv, signal);
     if (processes.exitCode === 0) return no(`still running: ${processes.stdout.trim().replaceAll('\n', ', ')}`);
     if (processes.exitCode !== 1) return unknown(t('the process table cannot be read'));
@@ -152,7 +152,7 @@ export const galeraChecks = {
   },
 
   /** Holds if the data directory is missing or freshly installed: no state UUID and no user databases. */
-  'galera-fresh': async (context, _args, signal) => {
+  'galera-fresh': async (context, _args: unknown, signal) => {
     const {grastate, databases} = await readDatadir(context, signal);
     if (grastate === 'malformed') return no(t('grastate.dat is malformed'));
     if (grastate !== null && grastate.uuid !== zeroUuid)
@@ -161,7 +161,7 @@ export const galeraChecks = {
   },
 
   /** Joining overwrites the data directory, so it may contain only data from a Galera cluster, or none. */
-  'galera-no-foreign-data': async (context, _args, signal) => {
+  'galera-no-foreign-data': async (context, _args: unknown, signal) => {
     const {grastate, databases} = await readDatadir(context, signal);
     if (grastate !== null) return yes(t('grastate.dat exists, so the data came from a Galera cluster'));
     return databases.length === 0
@@ -170,10 +170,10 @@ export const galeraChecks = {
   },
 
   /** Holds if a recovery has recorded the node's seqno and the data has not changed since. */
-  'galera-position-recorded': (context, _args, signal) => positionRecorded(context, signal),
+  'galera-position-recorded': (context, _args: unknown, signal) => positionRecorded(context, signal),
 
   /** Holds if grastate.dat lets Galera bootstrap from this node: safe_to_bootstrap is 1 and there is a state UUID. */
-  'galera-safe-flag': async (context, _args, signal) => {
+  'galera-safe-flag': async (context, _args: unknown, signal) => {
     const {grastate} = await readDatadir(context, signal);
     if (grastate === null || grastate === 'malformed') return no(t('grastate.dat is missing or malformed'));
     const safe = grastate.safeToBootstrap === true && grastate.uuid !== zeroUuid;
@@ -181,7 +181,7 @@ export const galeraChecks = {
   },
 
   /** Holds if grastate.dat shows that this node left the cluster last, with a known seqno. */
-  'galera-safe-to-bootstrap': async (context, _args, signal) => {
+  'galera-safe-to-bootstrap': async (context, _args: unknown, signal) => {
     const {grastate} = await readDatadir(context, signal);
     if (grastate === null || grastate === 'malformed') return no(t('grastate.dat is missing or malformed'));
     const safe = grastate.safeToBootstrap === true && grastate.uuid !== zeroUuid && grastate.seqno >= 0n;

@@ -1,15 +1,13 @@
 // The Redis and Sentinel checks that plans may name.
 
-import type {Check, CheckResult} from '../../base/core/check.ts';
+import type {CheckResult} from '../../base/core/check.ts';
 import type {Text} from '../../base/core/message.ts';
 import {t} from '../../base/text/phrases.ts';
 import {confirmsQuorum} from '../../engine/cluster/redis-sentinel.ts';
 import type {CheckContext} from '../../engine/transport/host.ts';
-import {type CheckGroup, holds, listArg, no, numberArg, textArg, yes} from '../check-group.ts';
+import {type CheckGroup, holds, no, yes} from '../check-group.ts';
 import {redisClusterInfoQuery, redisClusterNodesQuery, redisInfoQuery, sentinelQuery} from './commands.ts';
 import {parseClusterNodes, parseInfo, parsePairs, parsePeerList} from './parse.ts';
-
-type Args = Check['args'];
 
 async function info(
   context: CheckContext,
@@ -32,8 +30,7 @@ async function nodes(context: CheckContext, port: number, signal: AbortSignal) {
 }
 
 /** Holds if the instance responds and has finished loading its data. */
-async function responds(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
-  const port = numberArg(args, 'port');
+async function responds(context: CheckContext, {port}: {port: number}, signal: AbortSignal): Promise<CheckResult> {
   const facts = await info(context, port, signal);
   return holds(
     facts['loading'] === '0',
@@ -46,14 +43,16 @@ async function responds(context: CheckContext, args: Args, signal: AbortSignal):
  * uptime) ends the wait if the files of a stopped cluster contradict each other. The sentinels, started next, then
  * decide.
  */
-async function settled(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
-  const port = numberArg(args, 'port');
+async function settled(
+  context: CheckContext,
+  {port, replicas, patience: maxWaitSeconds}: {port: number; replicas: number; patience?: number},
+  signal: AbortSignal,
+) {
   const facts = await info(context, port, signal);
   if (facts['loading'] !== '0') return no(t('redis:{port} is loading its data', {port}));
-  const state = replicationState(facts, numberArg(args, 'replicas'));
-  const maxWaitSeconds = args['patience'];
+  const state = replicationState(facts, replicas);
   const uptime = Number(facts['uptime_in_seconds'] ?? '0');
-  if (!state.settled && typeof maxWaitSeconds === 'number' && uptime >= maxWaitSeconds) {
+  if (!state.settled && maxWaitSeconds !== undefined && uptime >= maxWaitSeconds) {
     return yes(
       t('{saw}; still unsettled after {seconds} s, so the sentinels will choose the master', {
         saw: state.saw,
@@ -82,9 +81,11 @@ function replicationState(facts: Readonly<Record<string, string>>, replicas: num
 }
 
 /** Holds if this sentinel monitors a healthy master, knows all other sentinels and replicas, and has a quorum. */
-async function sentinelAgrees(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
-  const name = textArg(args, 'name');
-  const others = numberArg(args, 'others');
+async function sentinelAgrees(
+  context: CheckContext,
+  {name, others}: {name: string; others: number},
+  signal: AbortSignal,
+) {
   const query = (word: 'MASTER' | 'REPLICAS' | 'CKQUORUM') =>
     context.reader(context.host).redis(26379, sentinelQuery(word, name), signal);
   const master = parsePairs(await query('MASTER'), context.host);
@@ -99,16 +100,16 @@ async function sentinelAgrees(context: CheckContext, args: Args, signal: AbortSi
 }
 
 /** Arguments: `role`, and `port` (default 6379). Holds if the instance reports that role. */
-async function role(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
-  const port = typeof args['port'] === 'number' ? args['port'] : 6379;
+async function role(context: CheckContext, args: {role: string; port?: number}, signal: AbortSignal) {
+  const port = args.port ?? 6379;
   const facts = await info(context, port, signal);
-  return holds(facts['role'] === textArg(args, 'role'), `redis:${port} is ${facts['role'] ?? '?'}`);
+  return holds(facts['role'] === args.role, `redis:${port} is ${facts['role'] ?? '?'}`);
 }
 
-/** Argument: `replica`. Holds if that replica has acknowledged everything that this master has written. */
-async function replicaCaughtUp(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
+/** Holds if that replica has acknowledged everything that this master has written. */
+async function replicaCaughtUp(context: CheckContext, args: {replica: string}, signal: AbortSignal) {
   const facts = await info(context, 6379, signal);
-  const address = textArg(args, 'replica');
+  const address = args.replica;
   const line = Object.entries(facts).find(
     ([key, value]) => /^slave\d+$/.test(key) && value.includes(`ip=${address},`),
   )?.[1];
@@ -120,25 +121,31 @@ async function replicaCaughtUp(context: CheckContext, args: Args, signal: AbortS
   );
 }
 
-/** Arguments: `name`, `addresses`. Holds if this sentinel reports one of them as the master. */
-async function sentinelReportsMaster(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
-  const reply = await context.reader(context.host).redis(26379, sentinelQuery('MASTER', textArg(args, 'name')), signal);
+/** Holds if this sentinel reports one of them as the master. */
+async function sentinelReportsMaster(
+  context: CheckContext,
+  args: {name: string; addresses: readonly string[]},
+  signal: AbortSignal,
+) {
+  const reply = await context.reader(context.host).redis(26379, sentinelQuery('MASTER', args.name), signal);
   const {ip} = parsePairs(reply, context.host);
   return holds(
-    listArg(args, 'addresses').includes(ip ?? ''),
+    args.addresses.includes(ip ?? ''),
     t('the sentinel on {host} reports master {master}', {host: context.host, master: ip ?? '?'}),
   );
 }
 
-/** Arguments: `name`, `address`, `priority`. Holds if this sentinel reports that priority for the replica. */
-async function sentinelSeesPriority(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
-  const reply = await context
-    .reader(context.host)
-    .redis(26379, sentinelQuery('REPLICAS', textArg(args, 'name')), signal);
+/** Holds if this sentinel reports that priority for the replica. */
+async function sentinelSeesPriority(
+  context: CheckContext,
+  args: {name: string; address: string; priority: number},
+  signal: AbortSignal,
+) {
+  const reply = await context.reader(context.host).redis(26379, sentinelQuery('REPLICAS', args.name), signal);
   const replicas = parsePeerList(reply, context.host);
-  const found = replicas.find(({ip}) => ip === textArg(args, 'address'))?.['slave-priority'];
+  const found = replicas.find(({ip}) => ip === args.address)?.['slave-priority'];
   return holds(
-    found === String(numberArg(args, 'priority')),
+    found === String(args.priority),
     t('the sentinel on {host} reports replica priority {priority}', {host: context.host, priority: found ?? '?'}),
   );
 }
@@ -146,11 +153,11 @@ async function sentinelSeesPriority(context: CheckContext, args: Args, signal: A
 /**
  * Holds if our configuration file exists or the data directory has no data. This protects another installation's data.
  */
-async function dataIsOurs(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
+async function dataIsOurs(context: CheckContext, args: {file: string; directory: string}, signal: AbortSignal) {
   const inspector = context.inspector(context.host);
-  const file = textArg(args, 'file');
+  const {file} = args;
   if ((await inspector.readFile(file, signal)) !== null) return yes(t('{path} exists', {path: file}));
-  const directory = textArg(args, 'directory');
+  const {directory} = args;
   const found = await inspector.inspect(
     [
       'find',
@@ -185,10 +192,10 @@ async function dataIsOurs(context: CheckContext, args: Args, signal: AbortSignal
 /**
  * Holds if CLUSTER MEET is safe: the node is alone with no slots or keys, or it already knows the node given in `by`.
  */
-async function joinable(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
-  const port = numberArg(args, 'port');
+async function joinable(context: CheckContext, args: {port: number; by: string}, signal: AbortSignal) {
+  const {port} = args;
   const known = await nodes(context, port, signal);
-  const by = textArg(args, 'by');
+  const {by} = args;
   if (known.some((node) => node.ip === by && node.port === 6379)) return yes(`redis:${port} knows ${by}`);
   const facts = await info(context, port, signal);
   const slots = known.reduce((sum, node) => sum + node.slots, 0);
@@ -197,16 +204,16 @@ async function joinable(context: CheckContext, args: Args, signal: AbortSignal):
   return holds(alone, `redis:${port} knows ${known.length} nodes, ${slots} slots, ${keys ?? 'no keys'}`);
 }
 
-async function knows(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
-  const wanted = textArg(args, 'node');
-  const known = await nodes(context, numberArg(args, 'port'), signal);
+async function knows(context: CheckContext, args: {port: number; node: string}, signal: AbortSignal) {
+  const wanted = args.node;
+  const known = await nodes(context, args.port, signal);
   const isKnown = known.some((node) => `${node.ip}:${node.port}` === wanted);
   return holds(isKnown, `${isKnown ? 'knows' : 'does not know'} ${wanted} (${known.length} nodes)`);
 }
 
-async function knowsAll(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
-  const wanted = numberArg(args, 'nodes');
-  const known = await nodes(context, numberArg(args, 'port'), signal);
+async function knowsAll(context: CheckContext, args: {port: number; nodes: number}, signal: AbortSignal) {
+  const wanted = args.nodes;
+  const known = await nodes(context, args.port, signal);
   return holds(known.length >= wanted, t('knows {known} of {count} nodes', {known: known.length, count: wanted}));
 }
 
@@ -214,9 +221,11 @@ async function knowsAll(context: CheckContext, args: Args, signal: AbortSignal):
  * Holds if the state is ok, all slots are served, all nodes are alive, and every master has a replica but none on its
  * own host (docs/development/services.md#redis-cluster).
  */
-async function clusterHealthy(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
-  const port = numberArg(args, 'port');
-  const wanted = numberArg(args, 'nodes');
+async function clusterHealthy(
+  context: CheckContext,
+  {port, nodes: wanted}: {port: number; nodes: number},
+  signal: AbortSignal,
+) {
   const facts = await clusterInfo(context, port, signal);
   const known = await nodes(context, port, signal);
   const colocatedReplicas = known.filter(

@@ -1,18 +1,16 @@
 // The Slurm and munge checks that plans may name.
 
 import type {Argv} from '../../base/core/argv.ts';
-import type {Check, CheckResult} from '../../base/core/check.ts';
+import type {CheckResult} from '../../base/core/check.ts';
 import {generatedSecretPath} from '../../base/core/secret.ts';
 import {isRunning} from '../../base/core/service.ts';
 import {expandHostlist} from '../../base/core/slurm-hostlist.ts';
 import {t} from '../../base/text/phrases.ts';
 import type {CheckContext, Output} from '../../engine/transport/host.ts';
-import {type CheckGroup, flagArg, holds, listArg, no, textArg, unknown} from '../check-group.ts';
+import {type CheckGroup, holds, no, unknown} from '../check-group.ts';
 import {parseUnitShow, unitShowCommand} from '../units.ts';
 import {slurmLeaseChecks} from './lease-checks.ts';
 import {parsePing} from './parse.ts';
-
-type Args = Check['args'];
 
 function inspect(context: CheckContext, argv: Argv, signal: AbortSignal): Promise<Output> {
   return context.inspector(context.host).inspect(argv, {timeoutMs: 10_000}, signal);
@@ -27,7 +25,7 @@ function firstOutputLine(output: Output): string {
 /**
  * Holds if munge accepts a credential created on this host. Keys on different hosts are compared by digest elsewhere.
  */
-async function mungeWorks(context: CheckContext, _args: Args, signal: AbortSignal): Promise<CheckResult> {
+async function mungeWorks(context: CheckContext, _args: unknown, signal: AbortSignal): Promise<CheckResult> {
   const output = await inspect(context, ['sh', '-c', 'munge -n | unmunge'], signal);
   return holds(
     output.exitCode === 0,
@@ -36,13 +34,13 @@ async function mungeWorks(context: CheckContext, _args: Args, signal: AbortSigna
 }
 
 /** Holds if the key in use is the one that hpcha-tui stores. Only then may that key be written to another host. */
-async function mungeKeyIsOurs(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
+async function mungeKeyIsOurs(context: CheckContext, args: {file: string}, signal: AbortSignal): Promise<CheckResult> {
   const inspector = context.inspector(context.host);
   const [used, stored] = await Promise.all([
-    inspector.readFile(textArg(args, 'file'), signal),
+    inspector.readFile(args.file, signal),
     inspector.readFile(generatedSecretPath('generated.munge'), signal),
   ]);
-  if (used === null) return unknown(t('{path} does not exist', {path: textArg(args, 'file')}));
+  if (used === null) return unknown(t('{path} does not exist', {path: args.file}));
   const same = stored !== null && stored.content.trim() === used.content.trim();
   const installCommand = 'install -o munge -g munge -m 0400 munge.key /etc/munge/munge.key';
   return holds(
@@ -56,12 +54,12 @@ async function mungeKeyIsOurs(context: CheckContext, args: Args, signal: AbortSi
 }
 
 /** Holds if the unit runs and accounting responds from this host, through whichever slurmdbd is active. */
-async function slurmdbdRuns(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
+async function slurmdbdRuns(context: CheckContext, args: {bin: string}, signal: AbortSignal): Promise<CheckResult> {
   const units = ['slurmdbd.service'] as const;
   const shown = await context.reader(context.host).read(unitShowCommand('slurmdbd-unit', units), signal);
   const unit = parseUnitShow(shown.stdout, units, context.host).get('slurmdbd.service');
   if (!isRunning(unit)) return no(t('slurmdbd is {state}', {state: unit?.active ?? 'unknown'}));
-  const sacctmgr = `${textArg(args, 'bin')}sacctmgr`;
+  const sacctmgr = `${args.bin}sacctmgr`;
   const output = await inspect(
     context,
     [sacctmgr, '--noheader', '--parsable2', 'show', 'cluster', 'format=cluster'],
@@ -71,39 +69,38 @@ async function slurmdbdRuns(context: CheckContext, args: Args, signal: AbortSign
 }
 
 /** Holds if this controller responds to a ping, whether it is active or standby. */
-async function slurmctldResponds(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
-  const host = textArg(args, 'host');
-  const output = await inspect(context, [`${textArg(args, 'bin')}scontrol`, 'ping'], signal);
+async function slurmctldResponds(context: CheckContext, {host, bin}: {bin: string; host: string}, signal: AbortSignal) {
+  const output = await inspect(context, [`${bin}scontrol`, 'ping'], signal);
   const ping = parsePing(output.stdout, context.host).find((each) => each.host === host);
   if (ping === undefined) return no(t('scontrol ping does not list {host}', {host}));
   return holds(ping.up, `slurmctld (${ping.role}) on ${host} is ${ping.up ? 'up' : 'down'}`);
 }
 
 /** Holds if some slurmctld is active. A standby refuses this query. */
-async function hasActiveController(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
-  const output = await inspect(context, [`${textArg(args, 'bin')}sinfo`, '--noheader', '--format=%D'], signal);
+async function hasActiveController(context: CheckContext, args: {bin: string}, signal: AbortSignal) {
+  const output = await inspect(context, [`${args.bin}sinfo`, '--noheader', '--format=%D'], signal);
   return holds(
     output.exitCode === 0,
     output.exitCode === 0 ? t('an active slurmctld responds') : firstOutputLine(output),
   );
 }
 
-/** Arguments: `path`, `index`. Holds if that controller wrote the latest heartbeat (0 is the first SlurmctldHost). */
-async function heartbeatBy(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
-  const output = await inspect(context, ['od', '-An', '-v', '-tu1', '-j15', '-N1', textArg(args, 'path')], signal);
+/** Holds if that controller wrote the latest heartbeat (0 is the first SlurmctldHost). */
+async function heartbeatBy(context: CheckContext, args: {path: string; index: number}, signal: AbortSignal) {
+  const output = await inspect(context, ['od', '-An', '-v', '-tu1', '-j15', '-N1', args.path], signal);
   const index = output.stdout.trim();
   if (output.exitCode !== 0 || index === '')
     return unknown(firstOutputLine(output) || t('the heartbeat file cannot be read'));
-  return holds(index === textArg(args, 'index'), t('the heartbeat is written by controller {index}', {index}));
+  return holds(index === String(args.index), t('the heartbeat is written by controller {index}', {index}));
 }
 
 /**
  * Holds if no node is unresponsive (`*`), unknown, invalid or set down by Slurm. Nodes that are drained, or that an
  * operator has set down, pass, because that is intended.
  */
-async function nodesUsable(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
-  const wanted = listArg(args, 'nodes');
-  const argv = [`${textArg(args, 'bin')}sinfo`, '--noheader', '--format=%N|%T|%u|%E'] as const;
+async function nodesUsable(context: CheckContext, args: {bin: string; nodes: readonly string[]}, signal: AbortSignal) {
+  const wanted = args.nodes;
+  const argv = [`${args.bin}sinfo`, '--noheader', '--format=%N|%T|%u|%E'] as const;
   const output = await inspect(context, argv, signal);
   if (output.exitCode !== 0) return no(firstOutputLine(output));
   const states = new Map(
@@ -125,12 +122,16 @@ async function nodesUsable(context: CheckContext, args: Args, signal: AbortSigna
 }
 
 /** Arguments: `bin`, `job` (a name), `hosts`, `present`. Holds if squeue lists the job on all hosts, or on none. */
-async function queueHas(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
-  const job = textArg(args, 'job');
-  const wanted = flagArg(args, 'present');
-  const argv = [`${textArg(args, 'bin')}squeue`, '--noheader', `--name=${job}`, '--format=%i'] as const;
+async function queueHas(
+  context: CheckContext,
+  args: {bin: string; job: string; hosts: readonly string[]; present: boolean},
+  signal: AbortSignal,
+) {
+  const {job} = args;
+  const wanted = args.present;
+  const argv = [`${args.bin}squeue`, '--noheader', `--name=${job}`, '--format=%i'] as const;
   const seen = await Promise.all(
-    listArg(args, 'hosts').map(async (host) => {
+    args.hosts.map(async (host) => {
       const output = await context.inspector(host).inspect(argv, {timeoutMs: 10_000}, signal);
       return {host, output, present: output.stdout.trim() !== ''};
     }),
@@ -150,11 +151,11 @@ async function queueHas(context: CheckContext, args: Args, signal: AbortSignal):
  * Arguments: `path`, `as` (a host). Holds if both hosts see the same link there, or both see no link. A client of a
  * shared file system can still have a renamed directory cached under its old name.
  */
-async function seesSameLink(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
-  const path = textArg(args, 'path');
+async function seesSameLink(context: CheckContext, args: {path: string; as: string}, signal: AbortSignal) {
+  const {path} = args;
   const argv = ['find', path, '-maxdepth', '0', '-printf', '%y %l'] as const;
   const seenBy = (host: string): Promise<Output> => context.inspector(host).inspect(argv, {timeoutMs: 10_000}, signal);
-  const [own, reference] = await Promise.all([seenBy(context.host), seenBy(textArg(args, 'as'))]);
+  const [own, reference] = await Promise.all([seenBy(context.host), seenBy(args.as)]);
   const failed = [own, reference].find(({exitCode}) => exitCode !== 0);
   if (failed !== undefined) return unknown(firstOutputLine(failed));
   return own.stdout === reference.stdout

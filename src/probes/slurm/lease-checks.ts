@@ -3,7 +3,7 @@
 import type {SlurmLeaseFacts} from '../../base/core/facts/slurm-lease.ts';
 import {t} from '../../base/text/phrases.ts';
 import type {CheckContext} from '../../engine/transport/host.ts';
-import {type CheckGroup, holds, listArg, no, yes} from '../check-group.ts';
+import {type CheckGroup, holds, no, yes} from '../check-group.ts';
 import {slurmLeaseCommand} from './commands.ts';
 import {parseLeaseStatus} from './read-lease.ts';
 
@@ -13,17 +13,17 @@ async function readLease(context: CheckContext, signal: AbortSignal): Promise<Sl
 }
 
 export const slurmLeaseChecks = {
-  /** Argument: `roles`. Holds if the supervisor has one of these roles and reports no problem. */
-  async 'slurm-supervisor-is'(context, args, signal) {
+  /** Holds if the supervisor has one of these roles and reports no problem. */
+  async 'slurm-supervisor-is'(context, args: {roles: readonly string[]}, signal) {
     const {supervisor} = await readLease(context, signal);
     if (supervisor === null) return no(t('the slurmctld supervisor publishes no status'));
     if (supervisor.problem !== null) return no(supervisor.problem.detail);
     const {role} = supervisor;
-    return holds(listArg(args, 'roles').includes(role), t('the slurmctld supervisor is {role}', {role}));
+    return holds(args.roles.includes(role), t('the slurmctld supervisor is {role}', {role}));
   },
 
   /** Holds if the host votes in etcd and its replica of the state is complete. */
-  async 'slurm-store-ready'(context, _args, signal) {
+  async 'slurm-store-ready'(context, _args: unknown, signal) {
     const {store} = await readLease(context, signal);
     if (store === null) return no(t('the state store publishes no status'));
     const error = store.quorumError ?? store.replicaError;

@@ -3,7 +3,7 @@
 
 import {concat} from '../../base/core/message.ts';
 import {t} from '../../base/text/phrases.ts';
-import {type CheckGroup, holds, listArg, no, textArg, unknown, yes} from '../check-group.ts';
+import {type CheckGroup, holds, no, unknown, yes} from '../check-group.ts';
 import {webFrontArgv, webHealthArgv, webSiteArgv} from './commands.ts';
 import {parseHealthReports, parseResponses} from './parse.ts';
 
@@ -11,8 +11,8 @@ const timeoutMs = 10_000;
 
 export const webChecks = {
   /** Argument: `services`, each as `name:port`. Holds if all return HTTP 200 and report their own name. */
-  'web-answers': async (context, args, signal) => {
-    const wanted = listArg(args, 'services').map((text) => {
+  'web-answers': async (context, args: {services: readonly string[]}, signal) => {
+    const wanted = args.services.map((text) => {
       const [name = '', port = ''] = text.split(':');
       return {name, port: Number(port)};
     });
@@ -31,9 +31,8 @@ export const webChecks = {
   /**
    * Arguments: `address`, and `services` as `name:path`. Goes through nginx. Fails if a path reaches another service.
    */
-  'web-site-answers': async (context, args, signal) => {
-    const address = textArg(args, 'address');
-    const wanted = listArg(args, 'services').map((text) => {
+  'web-site-answers': async (context, {address, services}: {address: string; services: readonly string[]}, signal) => {
+    const wanted = services.map((text) => {
       const [name = '', path = ''] = text.split(':');
       return {name, url: `https://${address}${path}/healthz`};
     });
@@ -53,15 +52,14 @@ export const webChecks = {
     return yes([`${wanted.length} services respond at ${address}`, ...degraded].join(', '));
   },
 
-  'web-front-answers': async (context, _args, signal) => {
+  'web-front-answers': async (context, _args: unknown, signal) => {
     const {stdout} = await context.inspector(context.host).inspect(webFrontArgv, {timeoutMs}, signal);
     const [response] = parseResponses(stdout).values();
     return holds(response?.http === 200, concat`nginx: ${response?.http ?? response?.error ?? t('no response')}`);
   },
 
-  /** Arguments: `program`, `user`. Holds if the program reports an unused one-time password for the user. */
-  'web-password-pending': async (context, args, signal) => {
-    const [program, user] = [textArg(args, 'program'), textArg(args, 'user')];
+  /** Holds if the program reports an unused one-time password for the user. */
+  'web-password-pending': async (context, {program, user}: {program: string; user: string}, signal) => {
     const argv = [program, 'administrator', 'pending', user] as const;
     const {exitCode, stdout} = await context.inspector(context.host).inspect(argv, {timeoutMs: 30_000}, signal);
     const saw = stdout.trim().slice(-200);
@@ -70,7 +68,7 @@ export const webChecks = {
     return holds(exitCode === 0, saw);
   },
 
-  'nginx-accepts': async (context, _args, signal) => {
+  'nginx-accepts': async (context, _args: unknown, signal) => {
     const output = await context.inspector(context.host).inspect(['nginx', '-t', '-q'], {timeoutMs}, signal);
     return holds(
       output.exitCode === 0,

@@ -1,7 +1,7 @@
 // What phase 6 promises: settings that the services can read, secrets by reference and to whom they belong, nginx as specified.
 
 import {describe, expect, test} from 'vitest';
-import {stopAction} from '../../../src/actions/stop.ts';
+import {planStop} from '../../../src/actions/stop.ts';
 import {webPhase} from '../../../src/actions/web/deploy.ts';
 import type {Step} from '../../../src/base/core/plan.ts';
 import {maskContent, revealContent, Secret, secretsIn} from '../../../src/base/core/secret.ts';
@@ -163,7 +163,7 @@ describe('phase 6', () => {
   test('stop knows it: what keepalived looks for, then nginx, then the services', () => {
     const config = configOf();
     const snapshot = {...bareSnapshot(config)};
-    const plan = planOf(stopAction.plan({snapshot, config, input: {service: 'web'}, overrides: []}));
+    const plan = planOf(planStop({snapshot, config, input: {service: 'web'}, overrides: []}));
     expect(plan.stages.map(({id}) => id)).toEqual(['stop-web-mark', 'stop-web-front', 'stop-web-services']);
     const units = plan.steps.flatMap(({operation}) => (operation.kind === 'unit' ? [operation] : []));
     expect(units[0]).toMatchObject({unit: 'nginx.service', state: 'stopped'});

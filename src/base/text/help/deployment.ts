@@ -43,16 +43,6 @@ export const deploymentHelp: HelpTable = {
     },
     examples: ['start', 'start --degraded', 'start --phase 4', 'start --start-phase 2 --end-phase 5 --dry-run'],
   },
-  stop: {
-    summary: {en: 'stop all services, or one, in a safe order', ko: '전체 또는 서비스 하나를 안전한 순서로 중지'},
-    inputs: {
-      '--service': {
-        en: 'stop only this service: glusterfs, mariadb, redis, slurm, keepalived or web',
-        ko: '이 서비스만 중지: glusterfs, mariadb, redis, slurm, keepalived, web',
-      },
-    },
-    examples: ['stop --service web', "stop --yes --confirm my-cluster --reason 'power work'"],
-  },
   discover: {
     summary: {en: 'generate a configuration from an existing cluster', ko: '기존 클러스터에서 설정 파일 생성'},
     description: {
@@ -77,10 +67,6 @@ export const deploymentHelp: HelpTable = {
     },
     exitCodes: {en: '0 success, 1 the file is incomplete and needs review', ko: '0 성공, 1 파일이 불완전해 검토 필요'},
     examples: ['discover root@server1', 'discover admin@192.168.1.101:2222 --output site.yaml'],
-  },
-  adopt: {
-    summary: {en: 'manage a cluster that was built by other means', ko: '다른 방법으로 구축한 클러스터 인수'},
-    examples: ['adopt --dry-run', 'adopt'],
   },
   bundle: {
     summary: {en: 'download packages for an offline installation', ko: '폐쇄망 설치용 패키지 다운로드'},

@@ -51,6 +51,4 @@ export const historyHelp: HelpTable = {
     },
     examples: ['journal verify'],
   },
-  undo: {examples: ['undo --run 3f2a1c --dry-run']},
-  acknowledge: {examples: ["acknowledge --run 3f2a1c --reason 'disk replaced'"]},
 };

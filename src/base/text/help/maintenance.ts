@@ -21,18 +21,6 @@ export const maintenanceHelp: HelpTable = {
     },
     examples: ['can-stop server2'],
   },
-  maintenance: {
-    summary: {en: 'take a controller out of service, or return it', ko: '컨트롤러를 서비스에서 제외하거나 복귀'},
-    inputs: {
-      'on|off': {en: 'on begins maintenance; off ends it', ko: 'on은 유지보수 시작, off는 종료'},
-      host: {en: 'controller name', ko: '컨트롤러 이름'},
-      '--hours': {
-        en: 'expected duration, for information only: maintenance lasts until you run maintenance off (default: 2)',
-        ko: '예상 시간(참고용). 유지보수는 maintenance off를 실행해야 끝남(기본: 2)',
-      },
-    },
-    examples: ["maintenance on server2 --hours 4 --reason 'BIOS update'", 'maintenance off server2'],
-  },
   node: {
     summary: {en: 'add, replace or remove controllers and compute nodes', ko: '컨트롤러와 계산 노드 추가, 교체, 제거'},
     description: {
@@ -133,9 +121,5 @@ export const maintenanceHelp: HelpTable = {
       },
     },
     examples: ['uninstall --dry-run', 'uninstall server4 --address 192.168.1.104 --purge'],
-  },
-  'restart-galera': {
-    summary: {en: 'restart the Galera nodes one at a time', ko: 'Galera 노드를 한 대씩 재시작'},
-    examples: ['restart-galera'],
   },
 };

@@ -1,28 +1,8 @@
-// The help of `test`, `drill` and `lab`.
+// The help of `drill` and `lab`.
 
 import {type HelpTable, runId} from './command-help.ts';
 
 export const testingHelp: HelpTable = {
-  test: {
-    summary: {en: 'test the cluster end to end', ko: '클러스터 전체 동작 테스트'},
-    inputs: {
-      '--all': {en: 'run every test (the default)', ko: '모든 테스트 실행(기본)'},
-      '--test': {
-        en: 'run only this test: glusterfs, mariadb, redis, slurm, keepalived, web or backup',
-        ko: '이 테스트만 실행: glusterfs, mariadb, redis, slurm, keepalived, web, backup',
-      },
-      '--skip-test': {en: 'skip this test', ko: '이 테스트 제외'},
-      '--report': {
-        en: 'also write the results to this file, as JSON if its name ends in .json',
-        ko: '결과를 파일에도 저장. 이름이 .json으로 끝나면 JSON 형식',
-      },
-      '--web-user': {
-        en: 'Unix account for the web test (default: a temporary account)',
-        ko: '웹 테스트에 쓸 Unix 계정(기본: 임시 계정)',
-      },
-    },
-    examples: ['test --test slurm', 'test --skip-test keepalived --report results.json --yes'],
-  },
   drill: {summary: {en: 'rehearse failures and measure the recovery', ko: '장애 훈련과 복구 시간 측정'}},
   'drill list': {
     summary: {en: 'list the drills with their predicted downtime', ko: '훈련 목록과 예상 중단 시간'},

@@ -39,7 +39,6 @@ export const actionsHostPhrases = definePhrases(() => ({
   'add the key to authorized_keys': 'authorized_keys에 키 추가',
   'Nothing. One line is added to authorized_keys, and existing keys are kept.':
     '없음. authorized_keys에 한 줄만 추가하며 기존 키는 유지합니다.',
-  'a valid public key and a list of hosts are required': '올바른 공개 키와 대상 호스트 목록이 필요합니다',
   memory: '메모리',
   disk: '디스크',
 }));

@@ -17,13 +17,9 @@ export const actionsSlurmPhrases = definePhrases(() => ({
   'the state directory is on {fstype}, which is not a shared file system':
     '상태 디렉터리가 공유 파일 시스템이 아닌 {fstype}에 있습니다',
   'the mount is unresponsive': '마운트가 응답하지 않음',
-  '--{flag} {value} is not valid. Example: {example}': '--{flag} {value}: 올바르지 않은 값입니다. 예: {example}',
-  '--nodes {given}: expected a node name or list, such as node001 or node[001-064]':
-    '--nodes {given}: node001 또는 node[001-064] 형식으로 입력하십시오',
   '--job {given}: expected a job ID as squeue prints it, such as 123, 123_4, 123_[5-9] or 123+1':
     '--job {given}: squeue에 나오는 작업 ID를 입력하십시오(123, 123_4, 123_[5-9], 123+1)',
   '--job {given}: a job step can only be cancelled': '--job {given}: 작업 스텝은 취소만 할 수 있습니다',
-  '--mode {given} is not valid. Use one of: {names}': '--mode {given}: 올바르지 않은 값입니다. 선택 가능: {names}',
   'No stored data. Slurm commands wait or fail for a few seconds; jobs keep running.':
     '저장된 데이터는 잃지 않습니다. Slurm 명령이 몇 초간 지연되거나 실패하며 작업은 계속 실행됩니다.',
   'Nothing. Running jobs finish normally. Nodes that are already drained or down stay so after the reboot.':

@@ -3,7 +3,6 @@
 import {definePhrases} from '../../core/message-catalogue.ts';
 
 export const actionsUpgradePhrases = definePhrases(() => ({
-  '--to {to}: upgrading to this release is not supported': '--to {to}: 이 릴리스로의 업그레이드는 지원하지 않습니다',
   program: '프로그램',
   now: '현재',
   'after the upgrade': '업그레이드 후',

@@ -54,23 +54,9 @@ export const actionsPhrases = definePhrases(() => ({
     'Slurm {version}만 제공, 20.11 이상 또는 slurm.prefix에 직접 설치한 Slurm 필요',
   'install the hpcha-tui executable': 'hpcha-tui 실행 파일 설치',
   'remove the progress markers': '진행 상황 마커 삭제',
-  '{given}: a phase must be a number from 0 to 7': '{given}: 단계는 0~7의 숫자여야 합니다',
   'phases {from} to {to}: expected two numbers from 0 to 7 in ascending order':
     '단계 {from}~{to}: 0~7의 두 숫자를 오름차순으로 입력하십시오',
-  'all, or one of: {names}': 'all 또는 다음 중 하나: {names}',
-  '{account} is not a valid Unix account name': '{account}은(는) 올바른 Unix 계정 이름이 아닙니다',
-  'no drill was specified': '훈련을 지정하지 않았습니다',
-  'no controller was specified': '컨트롤러를 지정하지 않았습니다',
   '{given}: must be one of {names}': '{given}: 다음 중 하나여야 합니다: {names}',
-  '--hours {given}: must be greater than 0 and at most 720': '--hours {given}: 0보다 크고 720 이하여야 합니다',
-  '--user {given}: use at most 64 lower-case letters, digits and . _ @ -':
-    '--user {given}: 소문자, 숫자, . _ @ -로 64자까지 쓸 수 있습니다',
-  '--from {given}: not a valid backup name': '--from {given}: 올바른 백업 이름이 아닙니다',
-  'use a name such as 20261218T023000Z; restore --dry-run lists the backups':
-    '예: 20261218T023000Z. restore --dry-run으로 백업 목록을 볼 수 있습니다',
-  '--database {name}: use only letters, digits, _ and -': '--database {name}: 영문자, 숫자, _, -만 쓸 수 있습니다',
-  '--path {given}: must start with / and be relative to the root of the volume':
-    '--path {given}: 볼륨 루트 기준으로 /로 시작하는 경로를 입력하십시오',
   'save a reference copy of {path}': '{path} 사본 보관',
   'unknown action {action}': '{action} 운영 작업은 없습니다',
   'No stored data. The databases are down until the next start, and slurmctld queues accounting records until then.':

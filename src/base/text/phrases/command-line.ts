@@ -6,6 +6,8 @@ import {createPhraseMaker, definePhrases} from '../../core/message-catalogue.ts'
 export const commandLineTexts = definePhrases(() => ({
   'did you mean {word}?': '비슷한 이름: {word}',
   'file not found': '파일을 찾을 수 없습니다',
+  '{flag} is required': '{flag} 옵션이 필요합니다',
+  '{given} is not valid. Example: {example}': '{given}: 올바르지 않은 값입니다. 예: {example}',
   '{flag} is required: {title}': '{flag} 옵션이 필요합니다: {title}',
   '{flag} {value}: expected a number': '{flag} {value}: 숫자를 입력하십시오',
   '{given}: expected one of {names}': '{given}: 선택 가능: {names}',

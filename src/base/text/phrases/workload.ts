@@ -14,7 +14,6 @@ export const workloadPhrases = definePhrases(() => ({
   '--watch does not use sudo, which is needed to read the files of {user}':
     '{user}의 파일을 읽으려면 sudo가 필요하지만 --watch에서는 sudo를 쓰지 않습니다',
   'this needs the accounting, but slurm.accounting is off': '어카운팅이 필요하지만 slurm.accounting이 꺼져 있습니다',
-  'the command must not exceed {count} characters': '명령은 {count}자를 넘을 수 없습니다',
   '{hosts} selects no host': '{hosts}에 해당하는 호스트가 없습니다',
   'run as {user}: {command}': '{user} 계정으로 실행: {command}',
   'run on {hosts} as {user}: {command}': '{hosts}에서 {user} 계정으로 실행: {command}',
