@@ -44,7 +44,7 @@ test('the stored sample of format 1 unpacks, and a later format is refused by it
   await unpackGeneration(linux, generation, async (id) => readFileSync(join(sample, id)), target);
   expect(readJobStateHeader(readFileSync(join(target, 'job_state'))).nextJobId).toBe(generation.nextJobId);
   expect(filesIn(target)['hash.1/job.1/script']).toContain('echo 1');
-  expect(() => parseGeneration('{"format":2}')).toThrow('format 2');
+  expect(() => parseGeneration('{"format":3}')).toThrow('format 3');
 });
 
 test('changing the next job ID changes nothing else in job_state', () => {

@@ -2,8 +2,11 @@
 
 import type {GenerationSummary} from '../../../base/core/facts/slurm-lease.ts';
 
+/** Format 1 has no `holdsMessages`, and its packs are all compressed with gzip. */
+export const generationFormat = 2;
+
 export type Generation = {
-  readonly format: 1;
+  readonly format: 1 | typeof generationFormat;
   /** Counts the starts of slurmctld. It is also the fencing token that compute nodes compare. */
   readonly term: number;
   readonly termId: string;
@@ -16,6 +19,8 @@ export type Generation = {
   readonly nextJobId: number;
   /** True where slurmctld shut down in order after this state, so that it issued no further job ID. */
   readonly isFinal: boolean;
+  /** The term acknowledged nothing before it was committed, so a job that this state lacks was never accepted. */
+  readonly holdsMessages?: boolean;
   /** The files at the top of StateSaveLocation and in `crontab/`. Null only where slurmctld has never run. */
   readonly statePack: string | null;
   /** The job directories below `hash.*`. A later pack replaces the same path of an earlier one. */
@@ -26,7 +31,8 @@ export type Generation = {
 
 export function parseGeneration(text: string): Generation {
   const parsed: Generation = JSON.parse(text);
-  if (parsed.format !== 1) throw new Error(`the saved state has format ${parsed.format}; this version reads format 1`);
+  if (parsed.format !== 1 && parsed.format !== generationFormat)
+    throw new Error(`the saved state has format ${parsed.format}; this version reads up to format ${generationFormat}`);
   return parsed;
 }
 

@@ -9,11 +9,12 @@ import {uptime} from 'node:os';
 import {dirname} from 'node:path';
 import {createInterface} from 'node:readline';
 import {promisify} from 'node:util';
-import {gunzip, gzip} from 'node:zlib';
+import {gzip} from 'node:zlib';
 import {keepHeapSmall} from '../../../base/system/keep-heap-small.ts';
 import {runProcess} from '../../../base/system/run-process.ts';
 import {writeDurably} from '../../../base/system/write-durably.ts';
 import {createChangeLogger, errorText} from '../runtime.ts';
+import {decompress} from './compression.ts';
 import {createHttpsClient, serveHttps} from './https.ts';
 import type {Daemon, DaemonExit, DaemonOptions, System} from './system.ts';
 
@@ -28,7 +29,7 @@ export const linux: System = {
   randomId: () => randomUUID(),
   files: {mkdir, readdir, readFile, rename, rm, stat, statfs, writeFile, writeDurably},
   gzip: (bytes) => promisify(gzip)(bytes, {level: 1}),
-  gunzip: (bytes) => promisify(gunzip)(bytes),
+  gunzip: decompress,
   sha256: async (bytes) => Buffer.from(await subtle.digest('SHA-256', new Uint8Array(bytes))).toString('hex'),
   httpsClient: createHttpsClient,
   serveHttps,
