@@ -55,9 +55,13 @@ function init(content: string | Buffer, ...words: string[]) {
 }
 
 describe('config init --inventory', () => {
+  it('says how to save a list that PowerShell wrote in UTF-16', async () => {
+    expect((await init(Buffer.from(`\ufeff${list()}`, 'utf16le'))).err).toContain('with the encoding UTF-8');
+  });
+
   it.each([
     ['UTF-8', list()],
-    ['UTF-16 from PowerShell', Buffer.from(`\ufeff${list()}\r\n`, 'utf16le')],
+    ['UTF-8 from Windows', `\ufeff${list()}\r\n`],
   ])('creates a valid file with ranges from %s', async (_encoding, content) => {
     expect(await init(content)).toMatchObject({code: 0, err: ''});
     expect(parse(readFileSync(file(), 'utf8')).nodes).toEqual({

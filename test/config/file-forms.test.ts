@@ -1,4 +1,5 @@
-// Encoding, line endings and copied whitespace do not change a configuration, in the current or the legacy format.
+// Encoding, line endings and copied whitespace either leave a configuration as it is, or give an error that names
+// the line. That holds for the current and the legacy format.
 
 import {chmodSync, mkdtempSync, rmSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
@@ -8,7 +9,7 @@ import {afterAll, describe, expect, it} from 'vitest';
 import {templateText} from '../../src/assets.ts';
 import {translate} from '../../src/base/core/message.ts';
 import {t} from '../../src/base/text/phrases.ts';
-import {yamlText} from '../../src/engine/config/file-text.ts';
+import {characterFaults} from '../../src/engine/config/file-text.ts';
 import {reviewConfig, reviewFile} from '../../src/engine/config/load.ts';
 import {romanized} from '../../src/engine/config/romanize.ts';
 import {oldSample} from './legacy/old-sample.ts';
@@ -36,25 +37,27 @@ const saved: Readonly<Record<string, (text: string) => Buffer>> = {
   'with Windows line ends': (text) => Buffer.from(text.replaceAll('\n', '\r\n')),
   'with line ends of old Macs': (text) => Buffer.from(text.replaceAll('\n', '\r')),
   'with a byte-order mark': (text) => Buffer.from(`\ufeff${text}`),
-  'in UTF-16': (text) => Buffer.from(`\ufeff${text}`, 'utf16le'),
-  'in UTF-16, the other order': (text) => swapped(Buffer.from(`\ufeff${text}`, 'utf16le')),
-  // An odd number of characters still gives an even number of bytes.
-  'in UTF-16 without a mark': (text) => Buffer.from(text.replace('…', '.'), 'utf16le'),
   'with a comment in CP949': (text) =>
     Buffer.concat([Buffer.from('# '), korean, Buffer.from('\n'), Buffer.from(text.replaceAll(/[^\0-\x7f]/g, '.'))]),
   'with a comment in Latin-1': (text) =>
     Buffer.from(`# caf\u00e9 \u00e4\u00f6\n${text.replaceAll(/[^\0-\x7f]/g, '.')}`, 'latin1'),
   'with tabs in comments': (text) => Buffer.from(`\t# tab\n${text.replaceAll(' # ', '\t#\t')}\t\n`),
   'with blanks at the ends': (text) => Buffer.from(text.replaceAll('\n', '  \n')),
-  'with non-breaking blanks': (text) =>
-    Buffer.from(text.replaceAll(/^ +/gm, (run) => '\u00a0'.repeat(run.length)).replaceAll(/: (?=[\w"])/g, ':\u00a0')),
-  'with non-breaking blanks at the ends': (text) => Buffer.from(text.replaceAll('\n', '\u00a0\n')),
-  'out of a chat window': (text) => Buffer.from(`\n\`\`\`yaml\n${text}\`\`\`\n`),
   'indented as a whole': (text) => Buffer.from(text.replaceAll(/^/gm, '    ')),
   'with other words for true and false': (text) =>
     Buffer.from(text.replaceAll(/: true\b/g, ': yes').replaceAll(/: false\b/g, ': Off')),
   'with numbers in quotation marks': (text) =>
     Buffer.from(text.replaceAll(/(priority|cpus|port|netmask|vip_prefix): (\d+)/g, '$1: "$2"')),
+};
+
+const unreadable = {
+  'in UTF-16': (text) => Buffer.from(`\ufeff${text}`, 'utf16le'),
+  'in UTF-16, the other order': (text) => swapped(Buffer.from(`\ufeff${text}`, 'utf16le')),
+  // An odd number of characters still gives an even number of bytes.
+  'in UTF-16 without a mark': (text) => Buffer.from(text.replace('…', '.'), 'utf16le'),
+  'with non-breaking blanks': (text) =>
+    Buffer.from(text.replaceAll(/^ +/gm, (run) => '\u00a0'.repeat(run.length)).replaceAll(/: (?=[\w"])/g, ':\u00a0')),
+  'with non-breaking blanks at the ends': (text) => Buffer.from(text.replaceAll('\n', '\u00a0\n')),
 };
 
 describe.each([
@@ -67,58 +70,36 @@ describe.each([
     expect(config).toEqual(plain.config);
     expect(messages).toHaveLength(plain.messages.length);
   });
-});
 
-describe('the normalised YAML text', () => {
-  it('keeps the lines of the file, without trailing spaces', () => {
-    const pieces = fc.constantFrom(
-      'a: b',
-      ' ',
-      '\u00a0',
-      '\t',
-      '\n',
-      '\r\n',
-      '\r',
-      '"',
-      "'",
-      '#',
-      '- ',
-      '\ufeff',
-      '```',
-      '한',
-      ',',
-      '{',
-    );
-    fc.assert(
-      fc.property(fc.array(pieces, {maxLength: 30}), (parts) => {
-        const given = parts.join('');
-        const text = yamlText(given);
-        expect(text.split('\n')).toHaveLength(given.split(/\r\n|\r|\n/).length);
-        expect(text).not.toMatch(/\r|[ \t\u00a0]$/m);
-      }),
-      {seed: 5, numRuns: 300},
-    );
-  });
-});
-
-describe('characters in an unknown encoding', () => {
-  const named = (name: Buffer) => {
-    const [before = '', after = ''] = today.replaceAll(/[^\0-\x7f]/g, '.').split('my-cluster');
-    return Buffer.concat([Buffer.from(before), name, Buffer.from(after)]);
-  };
-
-  it('are read as CP949 if possible, with a warning', async () => {
-    const {config, messages} = await read(named(korean));
-    expect(config.cluster.name).toBe('클러스터');
-    expect(messages).toMatchObject([{level: 'warning', what: expect.stringContaining('CP949')}]);
-  });
-
-  it('are rejected if they are neither UTF-8 nor CP949', async () => {
-    await expect(read(named(Buffer.from('ca\xe9\xff', 'latin1')))).rejects.toMatchObject({
+  it.each(Object.entries(unreadable))('%s gives one error with the cause', async (form, save) => {
+    await expect(read(save(text))).rejects.toMatchObject({
       code: 'config',
-      what: expect.stringContaining('neither UTF-8 nor CP949'),
+      what: expect.stringContaining(form.includes('UTF-16') ? 'not valid UTF-8' : 'no-break or invisible space'),
     });
   });
+});
+
+it('a value in CP949 gives an error that names its line and says how to save the file', async () => {
+  const [before, after] = today.split('my-cluster');
+  const error = await read(Buffer.concat([Buffer.from(before), korean, Buffer.from(after)])).catch((thrown) => thrown);
+  expect(`${error.where} ${error.what} ${error.hint}`).toMatch(
+    new RegExp(
+      `cluster.yaml:${before.split('\n').length}:.*not valid UTF-8.*save the file with the encoding UTF-8`,
+      's',
+    ),
+  );
+});
+
+it('a character fault is found only at such a character', () => {
+  const pieces = fc.constantFrom('a: b', ' ', '\u00a0', '\n', '"', "'", ' #', '- ', '\ufffd', '|', '한', ',', '{');
+  fc.assert(
+    fc.property(fc.array(pieces, {maxLength: 30}), (parts) => {
+      const text = parts.join('');
+      for (const {offset} of characterFaults(text)) expect(text[offset]).toMatch(/[\u00a0\ufffd]/);
+      expect(characterFaults(`a: b # ${text.replaceAll('\n', '')}\n`)).toEqual([]);
+    }),
+    {seed: 5, numRuns: 300},
+  );
 });
 
 describe('the VIP', () => {

@@ -172,12 +172,12 @@ describe('an app file', () => {
   const plain = 'title: Say hello\nscript: echo hello\n';
   const parsed = (text: string) => parseApp(Buffer.from(text));
 
-  it.each([
-    ['a no-break space', plain.replace(' ', '\u00a0')],
-    ['a Markdown fence', `\`\`\`yaml\n${plain}\`\`\`\n`],
-    ['CR line endings', plain.replaceAll('\n', '\r')],
-  ])('with %s gives the same app', (_title, text) => {
-    expect(parsed(text)).toEqual({...parsed(plain), script: 'echo hello'});
+  it('with CR line endings gives the same app', () => {
+    expect(parsed(plain.replaceAll('\n', '\r'))).toEqual({...parsed(plain), script: 'echo hello'});
+  });
+
+  it('with a no-break space names the line and the cause', () => {
+    expect(parsed(plain.replace('t: ', 't:\u00a0')).fault).toMatch(/^line 2: .*no-break/);
   });
 
   it('keeps the white space of a valid script', () => {

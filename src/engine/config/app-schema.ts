@@ -5,7 +5,7 @@ import * as z from 'zod';
 import {roles} from '../../base/core/web/accounts.ts';
 import {defaultSessionPorts} from '../../base/core/web/app-ports.ts';
 import {builtInApps, fieldTypes} from '../../base/core/web/apps.ts';
-import {unixText, yamlText} from './file-text.ts';
+import {characterFaults, unixText} from './file-text.ts';
 import {domainName} from './value-schemas.ts';
 
 const shortText = z.string().min(1).max(120);
@@ -115,17 +115,14 @@ export const appsSchema = z.strictObject({
 
 const maxFaultLength = 300;
 
-/**
- * Returns the app, or the first error in its YAML file. Pasted text is cleaned only if it is invalid as it is, because
- * cleaning also changes the white space of the script.
- */
+/** Returns the app, or the first error in its YAML file. */
 export function parseApp(bytes: Buffer): App | {readonly fault: string} {
   const text = unixText(bytes);
-  const asWritten = parseAppText(text);
-  return 'fault' in asWritten ? parseAppText(yamlText(text)) : asWritten;
-}
-
-function parseAppText(text: string): App | {readonly fault: string} {
+  const [unreadable] = characterFaults(text);
+  if (unreadable !== undefined)
+    return {
+      fault: `line ${text.slice(0, unreadable.offset).split('\n').length}: ${unreadable.what}; ${unreadable.hint}`,
+    };
   return validateApp(() => {
     const document = parseDocument(text);
     if (document.errors[0] !== undefined) throw document.errors[0];

@@ -14,8 +14,7 @@ import {isAboutNodesOption} from './check-partition-nodes.ts';
 import {rejectPlaceholders} from './check-secrets.ts';
 import {isAboutSlurmAccounts} from './check-slurm-accounts.ts';
 import {shapeMessages} from './fault-messages.ts';
-import type {FileText} from './file-text.ts';
-import {decodeFile} from './file-text.ts';
+import {unixText} from './file-text.ts';
 import {groupMessages} from './group-messages.ts';
 import {readSshPassword} from './legacy/ssh-password.ts';
 import type {Translation} from './legacy/translate.ts';
@@ -93,20 +92,17 @@ type ReviewOptions = {
 /** Like `loadConfig`, but returns everything that `config check` shows. */
 export async function reviewFile(path: string, env: Variables, options: ReviewOptions = {}): Promise<ValidReview> {
   const {all = false, edited, mustBeDeployable = false} = options;
-  const {text, encoding} = await readPrivateFile(path);
+  const text = await readPrivateFile(path);
   const review = reviewConfig(path, edited ?? text, env);
   const {config, source} = review;
-  const encodingProblems = source === undefined ? [] : encodingMessages(path, encoding, source);
   const beforeDeployment = mustBeDeployable ? deploymentMessages(review, env) : [];
-  const messages = [...encodingProblems, ...review.messages, ...beforeDeployment].map(
+  const messages = [...review.messages, ...beforeDeployment].map(
     (message): ConfigMessage =>
       !mustBeDeployable && config !== undefined && isAboutNodesOption(message)
         ? {...message, level: 'warning'}
         : message,
   );
-  const isError = (inputMessages: ConfigMessage): boolean => inputMessages.level === 'error';
-  // An encoding error explains all other errors, so only it is shown.
-  const errors = encodingProblems.some(isError) ? encodingProblems : messages.filter(isError);
+  const errors = messages.filter(({level}) => level === 'error');
   if (errors.length > 0 || config === undefined || source === undefined) {
     const count =
       errors.length === 1
@@ -144,19 +140,6 @@ function decisionsSummary(file: string, decisions: readonly ConfigMessage[]): re
       t('list them with: {command}', {command: `hpcha-tui config check --config ${file}`}),
     ),
   ];
-}
-
-/** The encoding matters only if it affects values, not comments. */
-function encodingMessages(file: string, encoding: FileText['encoding'], source: YamlSource): readonly ConfigMessage[] {
-  const values = JSON.stringify(source.value) ?? '';
-  const hint = t('save it as UTF-8');
-  if (encoding === 'unknown' && values.includes('\ufffd')) {
-    const what = t('the file encoding is neither UTF-8 nor CP949 (Korean Windows)');
-    return [fileMessage(file, 'error', what, hint)];
-  }
-  if (encoding !== 'cp949' || !/[^\x00-\x7f]/.test(values)) return [];
-  const what = t('the file is not UTF-8; it was read as CP949 (Korean Windows)');
-  return [fileMessage(file, 'warning', what, hint)];
 }
 
 /** Runs every check that needs neither the network nor the disk. */
@@ -228,7 +211,7 @@ function unfilledTemplate(file: string, text: string): ConfigMessage | undefined
   return {...fileMessage(file, 'error', what, t('replace each placeholder with a value')), line: line + 1, column: 1};
 }
 
-async function readPrivateFile(path: string): Promise<FileText> {
+async function readPrivateFile(path: string): Promise<string> {
   const facts = await stat(path).catch((cause: unknown) => {
     throw new HpchaError({
       code: 'config',
@@ -260,5 +243,5 @@ async function readPrivateFile(path: string): Promise<FileText> {
       cause,
     });
   });
-  return decodeFile(await readFile(path));
+  return unixText(await readFile(path));
 }

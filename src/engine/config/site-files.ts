@@ -3,7 +3,7 @@
 import {readFile, stat} from 'node:fs/promises';
 import {resolve} from 'node:path';
 import type {Snapshot} from '../../base/core/snapshot.ts';
-import {unixText} from './file-text.ts';
+import {notUtf8, unixText} from './file-text.ts';
 import type {ClusterConfig} from './schema.ts';
 
 const slurmKeys = ['prolog', 'epilog', 'job_submit', 'topology'] as const;
@@ -34,9 +34,10 @@ export function withLocalPaths(config: ClusterConfig, directory: string): Cluste
 export async function readSiteFiles({slurm, web}: ClusterConfig): Promise<NonNullable<Snapshot['siteFiles']>> {
   const read = async (path: string) => {
     if ((await stat(path)).size > 1024 * 1024) return {unreadable: '> 1 MiB'};
-    return {
-      text: unixText(await readFile(path)).replace(/(?<=[^\n])$/, '\n'),
-    };
+    const text = unixText(await readFile(path));
+    const line = text.split('\n').findIndex((each) => notUtf8.test(each.replace(/(^|\s)#[^\0]*$/, '')));
+    if (line >= 0) return {unreadable: `line ${line + 1} is not valid UTF-8; save the file with the encoding UTF-8`};
+    return {text: text.replace(/(?<=[^\n])$/, '\n')};
   };
   const paths = [...(slurm.include ?? []), ...slurmKeys.map((key) => slurm[key]), web.nginx_include].filter(
     (path) => path !== undefined,

@@ -2,7 +2,7 @@
 
 import {isMap, isNode, isScalar, LineCounter, parseDocument} from 'yaml';
 import type {Text} from '../../base/core/message.ts';
-import {yamlText} from './file-text.ts';
+import {characterFaults} from './file-text.ts';
 import type {ConfigMessage, KeyPath} from './message.ts';
 import {holdsSecret, keyName} from './message.ts';
 import type {YamlFault} from './yaml-faults.ts';
@@ -29,9 +29,8 @@ export type YamlSource = {
 /**
  * Parses YAML 1.2 with the merge keys (`<<`) of YAML 1.1 and a limit on aliases. Never throws: errors become messages.
  */
-export function parseYaml(file: string, given: string): YamlSource {
+export function parseYaml(file: string, text: string): YamlSource {
   const counter = new LineCounter();
-  const text = yamlText(given);
   const document = parseDocument(text, {
     lineCounter: counter,
     prettyErrors: false,
@@ -68,10 +67,13 @@ export function parseYaml(file: string, given: string): YamlSource {
     const node = document.getIn(path, true);
     return isScalar(node) ? node.source : undefined;
   };
+  const ofCharacters = characterFaults(text);
   const faults =
-    document.errors.length > 0
-      ? syntaxFaults(document, text)
-      : [...misreadValues(document, (key) => holdsSecret([String(key)])), ...sizeFaults(document)];
+    ofCharacters.length > 0
+      ? ofCharacters
+      : document.errors.length > 0
+        ? syntaxFaults(document, text)
+        : [...misreadValues(document, (key) => holdsSecret([String(key)])), ...sizeFaults(document)];
   const lines = faults.length > 0 ? text.split('\n') : [];
   const errors = faults.map((fault) => faultMessage(file, fault, at(fault.offset), lines));
   // sizeFaults has already limited the aliases, by what they expand to.

@@ -40,8 +40,11 @@ export async function readInventory(
   });
   if (file.size > maxBytes)
     throw inventoryError(path, t('the inventory is larger than {size} MiB', {size: maxBytes / 2 ** 20}));
-  const saved = file.isFile() ? parseList(path, unixText(await readFile(path))) : undefined;
-  const inventory = saved ?? parseList(path, await listWithAnsible(path, env));
+  const text = file.isFile() ? unixText(await readFile(path)) : '';
+  // PowerShell redirects output as UTF-16.
+  if (/^\ufffd{2}.\0/s.test(text))
+    throw inventoryError(`${path}:1`, t('this line is not valid UTF-8'), t('save the file with the encoding UTF-8'));
+  const inventory = parseList(path, text) ?? parseList(path, await listWithAnsible(path, env));
   if (inventory === undefined) throw inventoryError(path, t('the output of ansible-inventory is not an inventory'));
   return inventory;
 }

@@ -5,8 +5,8 @@ import {HpchaError} from '../../base/core/error.ts';
 import type {Language} from '../../base/core/message.ts';
 import {writeDurably} from '../../base/system/write-durably.ts';
 import {absorbText} from '../../base/text/commands.ts';
-import {decodeFile} from '../../engine/config/file-text.ts';
 import {reviewConfig} from '../../engine/config/load.ts';
+import {bytesOfText, textOfBytes} from '../../engine/transport/lossless-text.ts';
 import {writePrivate} from './config/write-private.ts';
 import type {CliIo} from './io.ts';
 
@@ -21,7 +21,8 @@ export type EditableConfig = {
 /** Rejects with `refused` for a legacy file. */
 export async function editableConfig(io: CliIo, path: string, language: Language): Promise<EditableConfig> {
   const file = await realpath(path);
-  const {text} = decodeFile(await readFile(file));
+  // A comment in another encoding is written back unchanged.
+  const text = textOfBytes(await readFile(file)).replace(/^\ufeff/, '');
   if (reviewConfig(file, text, io.env).translation !== undefined)
     throw new HpchaError({
       code: 'refused',
@@ -36,7 +37,7 @@ export async function editableConfig(io: CliIo, path: string, language: Language
     before,
     async write(next) {
       await writeDurably(before, await readFile(file));
-      await writePrivate(file, next, true);
+      await writePrivate(file, bytesOfText(next), true);
     },
   };
 }

@@ -28,8 +28,8 @@ const app = appSchema.parse({
 it.each(builtInApps)('reads %s the same however it was saved', (name) => {
   const text = programText(`apps/${name}.yaml`);
   const clean = appSchema.parse(parseApp(Buffer.from(text)));
-  for (const encoding of ['utf8', 'utf16le'] as const)
-    expect(parseApp(Buffer.from(`\uFEFF${text.replaceAll('\n', '\r\n')}`, encoding))).toEqual(clean);
+  expect(parseApp(Buffer.from(`\uFEFF${text.replaceAll('\n', '\r\n')}`))).toEqual(clean);
+  expect(parseApp(Buffer.from(text, 'utf16le')).fault).toContain('UTF-8');
   expect(spawnSync('bash', ['-n'], {input: scriptOf(clean, valuesOf(clean, {}))}).status).toBe(0);
 });
 

@@ -56,9 +56,11 @@ export const configPhrases = definePhrases(() => ({
   'this file is a template: its {holes} placeholders have not been filled in':
     '템플릿 파일입니다. {holes} 자리가 채워지지 않았습니다',
   'replace each placeholder with a value': '각 자리에 값을 쓰십시오',
-  'the file encoding is neither UTF-8 nor CP949 (Korean Windows)': '파일 인코딩이 UTF-8도 CP949도 아닙니다',
-  'the file is not UTF-8; it was read as CP949 (Korean Windows)': 'UTF-8 파일이 아니어서 CP949로 읽었습니다',
-  'save it as UTF-8': 'UTF-8로 저장하십시오',
+  'this line is not valid UTF-8': '이 줄은 올바른 UTF-8이 아닙니다',
+  'this line has a no-break or invisible space, which YAML does not read as a space':
+    '이 줄에 YAML이 공백으로 읽지 않는 특수 공백(NBSP 등)이 있습니다',
+  'type the spaces of the line again': '이 줄의 공백을 다시 입력하세요',
+  'save the file with the encoding UTF-8': '파일을 UTF-8 인코딩으로 저장하세요',
   '{what} (and {count} more like it: lines {lines})': '{what} (같은 내용 {count}건 더 있음: {lines}행)',
   'the variable {name} is empty': '변수 {name}의 값이 비어 있습니다',
   'set a value for {name} here, or export it in the shell': '{name}의 값을 적거나 셸에서 export하십시오',

@@ -11,7 +11,7 @@ import {t} from '../../../base/text/phrases.ts';
 /** Creates the file with mode 0600. With `force`, an existing file is replaced atomically. */
 export async function writePrivate(
   path: string,
-  text: string,
+  text: Buffer | string,
   force: boolean,
   hintIfExists: Text = t('use --output OTHER.yaml, or --force to overwrite the file'),
 ): Promise<void> {
@@ -31,7 +31,7 @@ export async function writePrivate(
   }
 }
 
-async function createDurably(path: string, text: string): Promise<void> {
+async function createDurably(path: string, text: Buffer | string): Promise<void> {
   const handle = await open(path, 'wx', 0o600);
   try {
     await handle.writeFile(text);
