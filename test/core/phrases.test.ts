@@ -79,18 +79,12 @@ describe('what was stored in English alone', () => {
   it.each([
     ['something of a later version', 'something of a later version'],
     ['stop redis-server', 'redis-server 중지'],
-    ['stop redis-server and mask it', 'redis-server 중지 후 mask'],
     ['stop redis of lab', 'lab의 redis 중지'],
-    ['recover the positions of server1, server2', 'server1, server2의 위치 복구'],
     [
-      'undo of run 0123456789ab: move 10.0.0.9 from server1 to server2',
+      'undo run 0123456789ab: move 10.0.0.9 from server1 to server2',
       '실행 0123456789ab 되돌리기: 10.0.0.9를 server1에서 server2로 이동',
     ],
-    ['undo: glusterfs: the files are taken away', '되돌리기: glusterfs: 파일 제거'],
-    [
-      'Nothing stored: connections through 10.0.0.9 break once, for about 300 ms. Nothing stored: commands of Slurm wait or fail for a few seconds; jobs run on.',
-      '저장된 데이터는 잃지 않음: 10.0.0.9를 통한 연결이 약 300 ms 동안 한 번 끊깁니다. 저장된 데이터는 잃지 않음: Slurm 명령이 몇 초 기다리거나 실패하며, 작업은 계속 돕니다.',
-    ],
+    ['undo: stop nginx', '되돌리기: nginx 중지'],
     [
       'move slots 0-5,9 from server1 to server2; move slots 7 from server3 to server1',
       '슬롯 0-5,9를 server1에서 server2로 이동; 슬롯 7을 server3에서 server1로 이동',

@@ -4,11 +4,7 @@
 
 import {hasKorean, isRecord, parseStored} from '../core/json.ts';
 import {joinTexts, Phrase, type Text, translate} from '../core/message.ts';
-import {createPhraseMaker} from '../core/message-catalogue.ts';
-import {phrases as currentPhrases} from './phrases.ts';
-import {retiredPhrases} from './retired-phrases.ts';
-
-const {phraseOf, phrases} = createPhraseMaker(() => ({...retiredPhrases(), ...currentPhrases()}));
+import {phraseOf, phrases} from './phrases.ts';
 
 /** Fields that contain sentences in run logs, locks, drill reports and recordings. */
 const sentences = new Set('title mayLose line saw account what hint why vantageWhy error'.split(' '));
