@@ -48,7 +48,7 @@ function asking(path?: string, around: readonly string[] = []): Reads {
   const link: Link = {
     host: 'server1',
     address: '127.0.0.1',
-    kind: 'ssh',
+    batchesReads: true,
     user: 'root',
     exec: (request, signal) => local.exec({...request, argv: worded(request.argv)}, signal),
     openStream: (target, signal) => local.openStream(target, signal),

@@ -31,7 +31,7 @@ function asking(change: (argv: Argv) => Argv = (argv) => argv, patch?: (program:
   const link: Link = {
     host: 'server1',
     address: '127.0.0.1',
-    kind: 'ssh',
+    batchesReads: true,
     user: 'root',
     exec: (request, signal) =>
       local.exec(

@@ -26,7 +26,7 @@ function rights(change: (request: ExecRequest) => ExecRequest = (request) => req
   const link: Link = {
     host: 'server1',
     address: '',
-    kind: 'ssh',
+    batchesReads: true,
     user: 'root',
     exec,
     openStream: local.openStream,

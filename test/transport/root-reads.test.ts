@@ -37,7 +37,7 @@ function host(only: string): {readonly looks: Reads; checks(): number} {
   chmodSync(join(dir, 'sudo'), 0o755);
   const local = new LocalLink('server1', '127.0.0.1');
   const link: Link = {
-    ...{host: 'server1', address: '127.0.0.1', kind: 'ssh', user: 'kim'},
+    ...{host: 'server1', address: '127.0.0.1', batchesReads: true, user: 'kim'},
     exec: (request, signal) => local.exec({...request, argv: withSudoFrom(dir, request.argv)}, signal),
     openStream: (target, signal) => local.openStream(target, signal),
     close: () => local.close(),

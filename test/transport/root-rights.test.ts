@@ -53,7 +53,7 @@ function host(
   const link: Link = {
     host: 'server1',
     address: '',
-    kind: 'ssh',
+    batchesReads: true,
     user,
     exec,
     openStream: () => Promise.reject(new Error('no')),

@@ -45,8 +45,8 @@ export type StreamTarget =
 export type Link = {
   readonly host: HostName;
   readonly address: string;
-  /** `local` runs commands without SSH, so batching them gains nothing. */
-  readonly kind: 'ssh' | 'local';
+  /** Whether read commands go through the probe agent. A single local read gains nothing from it. */
+  readonly batchesReads: boolean;
   /** The account that commands run as. */
   readonly user: string;
   /**

@@ -28,7 +28,7 @@ export function isLocalAddress(
 }
 
 export class LocalLink implements Link {
-  readonly kind: Link['kind'];
+  readonly batchesReads: boolean;
   readonly host: string;
   readonly address: string;
   readonly user: string;
@@ -36,7 +36,7 @@ export class LocalLink implements Link {
 
   /** With `batched`, read commands go through the probe agent as they do over SSH. Long-running monitors use it. */
   constructor(host: string, address: string, batched = false) {
-    this.kind = batched ? 'ssh' : 'local';
+    this.batchesReads = batched;
     this.host = host;
     this.address = address;
     this.user = userInfo().username;

@@ -21,7 +21,7 @@ const openStreamTimeoutMs = 5_000;
 
 export class PeerLink implements Link {
   /** Each command costs a round trip, so reads are batched as they are over SSH. */
-  readonly kind = 'ssh';
+  readonly batchesReads = true;
   readonly user = 'root';
   readonly host: string;
   readonly address: string;

@@ -92,7 +92,7 @@ export class Reads {
   }
 
   #canBatch(command: ReadCommand): boolean {
-    if (!this.#hasPerl || this.#link.kind === 'local') return false;
+    if (!this.#hasPerl || !this.#link.batchesReads) return false;
     if (!command.privileged || this.#rights.kind === 'direct') return true;
     return this.#rootAgent !== 'works' && !this.#rights.needsPassword(command.argv);
   }
@@ -167,7 +167,7 @@ export class Reads {
    */
   async #withPassword(command: ReadCommand, signal: AbortSignal): Promise<Output> {
     const canUseRootAgent =
-      command.privileged && this.#rights.kind === 'sudo' && this.#link.kind === 'ssh' && this.#hasPerl;
+      command.privileged && this.#rights.kind === 'sudo' && this.#link.batchesReads && this.#hasPerl;
     if (!canUseRootAgent || this.#rootAgent === 'refused') return this.onOwnChannel(command, signal);
     checkArgv(command.argv, this.#link.host);
     // The time for typing the password does not count against the command's timeout.

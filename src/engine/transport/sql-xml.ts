@@ -1,17 +1,21 @@
 // Parses the output of `mariadb --xml`, the only client format in which NULL, tabs and newlines are unambiguous.
 
+import {XMLParser} from 'fast-xml-parser';
 import {HpchaError} from '../../base/core/error.ts';
 import {t} from '../../base/text/phrases.ts';
 import type {SqlRow} from './host.ts';
 import {cleanText} from './output.ts';
 
-const entities: Readonly<Record<string, string>> = {
-  '&lt;': '<',
-  '&gt;': '>',
-  '&amp;': '&',
-  '&quot;': '"',
-  '&apos;': "'",
-};
+type Field = {readonly name: string; readonly '#text'?: string; readonly 'xsi:nil'?: string};
+type Document = {readonly resultset: {readonly row?: readonly {readonly field?: readonly Field[]}[]}};
+
+const parser = new XMLParser({
+  ignoreAttributes: false,
+  attributeNamePrefix: '',
+  parseTagValue: false,
+  trimValues: false,
+  isArray: (name) => name === 'row' || name === 'field',
+});
 
 /** Returns the rows of the last result set. Throws `parse` if the output is truncated. */
 export function parseSqlXml(text: string, where: string): readonly SqlRow[] {
@@ -20,16 +24,10 @@ export function parseSqlXml(text: string, where: string): readonly SqlRow[] {
   if (!text.slice(start).includes('</resultset>')) {
     throw new HpchaError({code: 'parse', where, what: t('the output of the mariadb client is truncated')});
   }
-  return [...text.slice(start).matchAll(/<row>(.*?)<\/row>/gs)].map(([, row = '']) => parseRow(row));
-}
-
-function parseRow(row: string): SqlRow {
-  const fields = row.matchAll(/<field name="([^"]*)"(?: xsi:nil="true"\s*\/>|>(.*?)<\/field>)/gs);
-  return Object.fromEntries(
-    [...fields].map(([, name = '', value]) => [decodeXmlText(name), value === undefined ? null : decodeXmlText(value)]),
+  const {resultset}: Document = parser.parse(text.slice(start));
+  const contentOf = (field: Field): string | null =>
+    field['xsi:nil'] === 'true' ? null : cleanText(field['#text'] ?? '');
+  return (resultset.row ?? []).map(({field = []}) =>
+    Object.fromEntries(field.map((each) => [cleanText(each.name), contentOf(each)])),
   );
-}
-
-function decodeXmlText(text: string): string {
-  return cleanText(text.replace(/&(lt|gt|amp|quot|apos);/g, (entity) => entities[entity] ?? entity));
 }

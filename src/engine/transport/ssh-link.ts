@@ -18,7 +18,7 @@ const openStreamMs = 4000;
 const administrativelyProhibited = 1;
 
 export class SshLink implements Link {
-  readonly kind = 'ssh';
+  readonly batchesReads = true;
   readonly host: string;
   readonly address: string;
   readonly user: string;

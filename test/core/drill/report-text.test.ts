@@ -73,8 +73,8 @@ describe('the summary line of a drill', () => {
         'D08 passed: redis 2.40 s, lost 1 of 30; mariadb 0.00 s, lost 0 of 40; healthy 3.0 s after the fault was undone',
       ).ko,
     ).toBe('D08 통과: redis 2.40 s, 유실 1/30; mariadb 0.00 s, 유실 0/40; 원상 복구 3.0초 후 정상');
-    expect(recognized('D14 failed: keepalived did not come back; the cluster did not become healthy again').ko).toBe(
-      'D14 실패: keepalived 돌아오지 않음; 클러스터가 정상으로 돌아오지 않음',
+    expect(recognized('D14 failed: keepalived did not recover; the cluster did not become healthy again').ko).toBe(
+      'D14 실패: keepalived 복구되지 않음; 클러스터가 정상으로 돌아오지 않음',
     );
   });
 });

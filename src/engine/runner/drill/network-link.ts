@@ -11,7 +11,7 @@ import {messageOf, timeoutError} from '../../transport/errors.ts';
 import type {Link, RawOutput, StreamTarget} from '../../transport/link.ts';
 
 export class NetworkLink implements Link {
-  readonly kind = 'local';
+  readonly batchesReads = false;
   readonly host: string;
   readonly address: string;
   readonly user = '';
