@@ -4,7 +4,7 @@
 import {fillPlaceholders, type Language, type Messages, type Params, Phrase} from './message.ts';
 
 export type Placeholders<S> = S extends `${string}{${infer Hole}}${infer Rest}` ? Hole | Placeholders<Rest> : never;
-type IfSamePlaceholders<En, Ko, Then> = [Placeholders<En>, Placeholders<Ko>] extends [
+export type IfSamePlaceholders<En, Ko, Then> = [Placeholders<En>, Placeholders<Ko>] extends [
   Placeholders<Ko>,
   Placeholders<En>,
 ]
