@@ -44,9 +44,11 @@ const asynchronous = {pattern: /\basync\b|\bawait\b/, why: 'async'};
 const react = ['ink', 'react'];
 
 const rooms: Readonly<Record<string, Room>> = {
-  // Of text only the type of the findings' messages, by which the compiler checks their holes.
-  core: {rooms: [], types: ['text'], packages: ['zod', 'p-map'], noNode: io, banned: [clock, timers]},
+  // Of findings only the type of their records, by which the compiler checks codes and placeholders.
+  core: {rooms: [], types: ['findings'], packages: ['zod', 'p-map'], noNode: io, banned: [clock, timers]},
   text: {rooms: ['core'], packages: [], noNode: ['*'], banned: [clock, timers, asynchronous]},
+  // The catalogue also imports the `*.findings.ts` files of other directories; see `complaint`.
+  findings: {rooms: ['core'], types: ['probes'], packages: [], noNode: ['*'], banned: [clock, timers, asynchronous]},
   config: {
     rooms: ['core', 'text'],
     packages: ['yaml', 'zod'],
@@ -271,6 +273,9 @@ function resolved(
   return {kind: 'room', path, room: path.split('/')[0] ?? ''};
 }
 
+/** The catalogue of findings imports these directories, or what it imports does. */
+const belowCatalogue = ['config', 'transport', 'cluster', 'probes', 'actions', 'doctor'];
+
 const onControllers = ['portal', 'bricks', 'peer', 'galera-comparison', 'galera-recovery'];
 
 function complaint(room: string, rule: Room, one: Import): string | undefined {
@@ -289,6 +294,8 @@ function complaint(room: string, rule: Room, one: Import): string | undefined {
     return rule.packages.includes(base) || rule.packages.includes(target.name) || one.typeOnly ? undefined : says;
   }
   if (target.room === room || rule.rooms.includes(target.room) || pureConfig.has(target.path)) return undefined;
+  if (room === 'findings' && target.path.endsWith('.findings.ts')) return undefined;
+  if (target.room === 'findings' && rule.rooms.includes('text') && !belowCatalogue.includes(room)) return undefined;
   if (target.room === 'system' && rule.noNode?.includes('*') !== true && !['core', 'actions'].includes(room))
     return undefined;
   if (one.typeOnly && rule.types?.includes(target.room) === true) return undefined;
@@ -337,7 +344,7 @@ function browserComplaint(one: Import): string | undefined {
   if (path.startsWith(`${web}/`)) return undefined;
   const room = ungrouped(relative(src, path)).split('/')[0] ?? '';
   if (room === 'portal') return one.typeOnly ? undefined : says;
-  if (!['core', 'text', 'report'].includes(room)) return says;
+  if (!['core', 'text', 'findings', 'report'].includes(room)) return says;
   return one.typeOnly || reachesOnlyPure(path) ? undefined : `${says}, which needs node or zod`;
 }
 
@@ -422,7 +429,7 @@ describe('the layout', () => {
     [
       'what is said in Korean',
       /[가-힣]/,
-      ['text/', 'config/spellings.ts', 'core/slurm-units.ts', 'core/korean-particles.ts'],
+      ['text/', '.findings.ts', 'config/spellings.ts', 'core/slurm-units.ts', 'core/korean-particles.ts'],
     ],
     // A keepalived that reloads runs, and is no target for the address.
     ['whether a unit runs', /\.active [=!]== 'active'/, ['core/service.ts', 'actions/keepalived/candidates.ts']],
@@ -449,7 +456,7 @@ describe('the layout', () => {
       .map((path) => relative(src, path))
       .filter(
         (path) =>
-          !homes.some((home) => ungrouped(path).startsWith(home)) &&
+          !homes.some((home) => ungrouped(path).startsWith(home) || path.endsWith(home)) &&
           pattern.test(readFileSync(join(src, path), 'utf8')),
       );
     expect(elsewhere).toEqual([]);

@@ -6,7 +6,7 @@
  */
 const patterns = {
   /** Labs show nothing about these files that `npm test` does not. */
-  withoutLab: /^(src\/(text|launch|keys)\/|src\/cli\/(help|replay)\/|src\/[^/]+$|bin\/)/,
+  withoutLab: /^(src\/(text|findings|launch|keys)\/|src\/cli\/(help|replay)\/|src\/[^/]+$|bin\/)/,
   supervisor: /^src\/(supervisor\/|(core|cluster)\/slurm-lease)/,
   slurm: /^(src\/(actions|probes)|templates|programs)\/slurm\/|^src\/(workload\/|(cluster|config)\/slurm)/,
   galera:

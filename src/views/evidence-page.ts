@@ -2,9 +2,8 @@
 
 import type {Finding} from '../base/core/finding.ts';
 import {formatAge} from '../base/core/quantity.ts';
-import {advice} from '../base/text/advice.ts';
-import {catalogue} from '../base/text/findings.ts';
-import {rulesPage, ruleText} from '../base/text/rules.ts';
+import {adviceText} from '../engine/findings/advice.ts';
+import {catalogue, findingsPage} from '../engine/findings/catalogue.ts';
 import type {ConsoleState} from '../terminal/state/console-state.ts';
 import type {LayerOf} from '../terminal/state/layers.ts';
 import {findSameFinding} from '../terminal/state/lists.ts';
@@ -38,8 +37,8 @@ function evidenceRows(finding: Finding, state: ConsoleState, style: Style, width
     span(index === 0 ? ` ${style.glyphs.level[level]} ` : '   ', toneOfLevel(level)),
     span(line, index === 0 && level === 'critical' ? 'critical' : 'strong'),
   ]);
-  const rule = ruleText(finding, style.language);
-  const whatToDo = advice[finding.code]?.[style.language];
+  const rule = catalogue[finding.code]?.rule?.[style.language];
+  const whatToDo = adviceText(finding.code, style.language);
   const where = finding.where === 'cluster' ? style.text('feed.cluster') : finding.where;
   const field = (label: string, text: string): readonly Row[] =>
     wrap(text, width - labelWidth - 4).map((line, index) => [
@@ -54,7 +53,7 @@ function evidenceRows(finding: Finding, state: ConsoleState, style: Style, width
     ...(rule === undefined ? [] : field(style.text('evidence.rule'), rule)),
     ...(catalogue[finding.code] === undefined
       ? []
-      : field(style.text('evidence.docs'), `${rulesPage} ${finding.code}`)),
+      : field(style.text('evidence.docs'), `${findingsPage} ${finding.code}`)),
     ...(finding.remedy === undefined
       ? []
       : field(style.text('evidence.remedy'), remedyText(finding.remedy, state, style))),

@@ -1,6 +1,6 @@
 // The console as plain lines for a screen reader: the changes between two states, and pages without frames or padding.
 
-import {findingText} from '../base/text/findings.ts';
+import {findingText} from '../engine/findings/catalogue.ts';
 import {type ConsoleState, topLayer} from '../terminal/state/console-state.ts';
 import {findingsOnTop, keyFindings} from '../terminal/state/lists.ts';
 import {bodyPage} from './body-page.ts';

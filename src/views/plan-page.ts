@@ -3,7 +3,7 @@
 import type {Finding} from '../base/core/finding.ts';
 import type {Plan, PlanResult, Step} from '../base/core/plan.ts';
 import {formatAge} from '../base/core/quantity.ts';
-import {nextStep} from '../base/text/advice.ts';
+import {nextStep} from '../engine/findings/advice.ts';
 import type {StepPreview} from '../terminal/state/console-deps.ts';
 import {indexOfItem} from '../terminal/state/cursor.ts';
 import type {PlanLayer} from '../terminal/state/layers.ts';

@@ -5,8 +5,8 @@ import {planBootstrap} from '../../src/actions/mariadb/bootstrap-galera.ts';
 import type {GaleraFacts, GaleraRecoveryFacts} from '../../src/base/core/facts/galera.ts';
 import type {Plan, PlanResult} from '../../src/base/core/plan.ts';
 import {planHash} from '../../src/base/core/plan-hash.ts';
-import {findingText} from '../../src/base/text/findings.ts';
 import type {ClusterConfig} from '../../src/engine/config/schema.ts';
+import {findingText} from '../../src/engine/findings/catalogue.ts';
 import {
   bareSnapshot,
   codesOf,

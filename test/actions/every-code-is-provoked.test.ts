@@ -3,16 +3,21 @@
 import {readdirSync, readFileSync} from 'node:fs';
 import {join, resolve} from 'node:path';
 import {describe, expect, it} from 'vitest';
-import {catalogue} from '../../src/base/text/findings.ts';
+import {catalogue} from '../../src/engine/findings/catalogue.ts';
 
 const root = resolve(import.meta.dirname, '../..');
 
-/** These tests only read the catalogue, and provoke nothing. */
-const lookers = ['every-code-is-provoked.test.ts', 'overrides-are-told.test.ts', 'messages.test.ts'];
+/** These files only hold or read the records, and provoke nothing. */
+const catalogueFiles = [
+  'every-code-is-provoked.test.ts',
+  'overrides-are-told.test.ts',
+  'messages.test.ts',
+  '.findings.ts',
+];
 
 function texts(directory: string): readonly string[] {
   return readdirSync(join(root, directory), {recursive: true, encoding: 'utf8'})
-    .filter((name) => name.endsWith('.ts') && !lookers.some((looker) => name.endsWith(looker)))
+    .filter((name) => name.endsWith('.ts') && !catalogueFiles.some((suffix) => name.endsWith(suffix)))
     .map((name) => readFileSync(join(root, directory, name), 'utf8'));
 }
 

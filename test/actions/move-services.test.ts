@@ -16,7 +16,7 @@ import type {PlanResult} from '../../src/base/core/plan.ts';
 import {planHash} from '../../src/base/core/plan-hash.ts';
 import {readingValue} from '../../src/base/core/reading.ts';
 import type {Snapshot} from '../../src/base/core/snapshot.ts';
-import {findingText} from '../../src/base/text/findings.ts';
+import {findingText} from '../../src/engine/findings/catalogue.ts';
 import {
   codesOf,
   gluster,

@@ -1,7 +1,7 @@
 // A refusal that can be overridden explains how, in both languages.
 
 import {describe, expect, it} from 'vitest';
-import {catalogue} from '../../src/base/text/findings.ts';
+import {catalogue} from '../../src/engine/findings/catalogue.ts';
 
 describe('refusals of actions', () => {
   it('explain --override if they can be overridden', () => {

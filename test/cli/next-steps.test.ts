@@ -1,7 +1,8 @@
 // `status` and refusals say what to do next, and their commands can be pasted into a shell.
 
 import {expect, it} from 'vitest';
-import {advice, nextStep} from '../../src/base/text/advice.ts';
+import {nextStep} from '../../src/engine/findings/advice.ts';
+import {catalogue} from '../../src/engine/findings/catalogue.ts';
 import {refusalText} from '../../src/terminal/cli/run/plan-text.ts';
 import {statusText} from '../../src/terminal/cli/status-text.ts';
 import {recordedCluster} from '../support/recorded-cluster.ts';
@@ -47,7 +48,7 @@ it.each(['en', 'ko'])('advice in %s names a repair command only to apply a chang
   // These commands only diagnose, or the operator must choose their arguments.
   const repair =
     /`hpcha-tui (?!status|health|logs|journal|runs list|drill report|test-alerts|slurm-node|settle-gluster)/;
-  const codes = Object.keys(advice).filter((code) => repair.test(nextStep(finding(code), language) ?? ''));
+  const codes = Object.keys(catalogue).filter((code) => repair.test(nextStep(finding(code), language) ?? ''));
   expect(codes.sort()).toEqual([
     'RedisEvicting',
     'RedisMemoryHigh',

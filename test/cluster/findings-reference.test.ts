@@ -3,18 +3,15 @@
 import {readdirSync, readFileSync} from 'node:fs';
 import {join, resolve} from 'node:path';
 import {describe, expect, it} from 'vitest';
-import {asFinding} from '../../src/base/core/finding.ts';
+import {findingsReference, referencePages, severitiesInRule} from '../../scripts/findings-reference/page.ts';
+import {postureLints} from '../../scripts/findings-reference/posture-lints.ts';
 import {languages} from '../../src/base/core/message.ts';
-import {advice} from '../../src/base/text/advice.ts';
-import {catalogue, findingText} from '../../src/base/text/findings.ts';
-import {chapters} from '../../src/base/text/findings-reference/chapters.ts';
-import {overrides} from '../../src/base/text/findings-reference/overrides.ts';
-import {findingsReference, referencePages, severitiesInRule} from '../../src/base/text/findings-reference/page.ts';
-import {postureLints} from '../../src/base/text/findings-reference/posture-lints.ts';
-import {rules, ruleText} from '../../src/base/text/rules.ts';
+import {catalogue, findingText} from '../../src/engine/findings/catalogue.ts';
 
 const root = resolve(import.meta.dirname, '../..');
 const entries = Object.entries(catalogue);
+const rules = entries.flatMap(([code, {rule}]) => (rule === undefined ? [] : [[code, rule] as const]));
+const overridable = entries.filter(([, {override}]) => override !== undefined).map(([code]) => code);
 
 function sourcesIn(directory: string): readonly {readonly path: string; readonly text: string}[] {
   return readdirSync(join(root, directory), {recursive: true, encoding: 'utf8'})
@@ -23,39 +20,22 @@ function sourcesIn(directory: string): readonly {readonly path: string; readonly
 }
 
 describe('rules', () => {
-  it('belong to codes of the catalogue', () => {
-    expect(Object.keys(rules).filter((code) => catalogue[code] === undefined)).toEqual([]);
-    expect(Object.keys(rules).length).toBeGreaterThan(100);
-  });
-
   it('exist, with a severity, for every finding of status', () => {
     const findings = entries.filter(([, {kind}]) => kind === undefined).map(([code]) => code);
     expect(findings.filter((code) => severitiesInRule(code, 'en').length === 0)).toEqual([]);
   });
 
-  it.each(Object.entries(rules))('give the same thresholds and severities in both languages: %s', (code, {en, ko}) => {
+  it.each(rules)('give the same thresholds and severities in both languages: %s', (code, {en, ko}) => {
     const numbers = (text: string): readonly string[] =>
       [...new Set(text.replaceAll(/(\d)[ ,](?=\d{3})/g, '$1').match(/\d+(?= ?%)|\b\d{2,}\b/g) ?? [])].sort();
     expect(numbers(ko)).toEqual(numbers(en));
     expect(severitiesInRule(code, 'ko')).toEqual(severitiesInRule(code, 'en'));
   });
-
-  it('are returned in the chosen language, and are undefined for an unknown code', () => {
-    const finding = {code: 'GaleraDonor', level: 'warning', where: 'server1', params: {state: 'Donor'}} as const;
-    expect(ruleText(finding, 'ko')).toMatch(/도너/);
-    expect(ruleText(asFinding({...finding, code: 'NoSuchCode'}), 'en')).toBeUndefined();
-  });
-
-  it.each(['src/base/text/rules', 'src/base/text/advice'])('define no code twice in %s', (directory) => {
-    const codes = sourcesIn(directory).flatMap(({text}) => text.match(/(?<=^ {2})[A-Z]\w+(?=: )/gm) ?? []);
-    expect(codes.length).toBeGreaterThan(100);
-    expect(codes.filter((code, index) => codes.indexOf(code) !== index)).toEqual([]);
-  });
 });
 
 describe('advice', () => {
-  it('exists for every code in exactly one place: in its message or in the advice table', () => {
-    const wrong = entries.filter(([code, {parts}]) => (parts === undefined) === (advice[code] === undefined));
+  it('exists for every code in exactly one place: in its message or beside it', () => {
+    const wrong = entries.filter(([, {parts, advice}]) => (parts === undefined) === (advice === undefined));
     expect(wrong.map(([code]) => code)).toEqual([]);
   });
 
@@ -73,30 +53,27 @@ describe('advice', () => {
 
 describe('overrides', () => {
   it('are listed only for refusals', () => {
-    expect(Object.keys(overrides).filter((code) => catalogue[code]?.kind !== 'refusal')).toEqual([]);
+    expect(overridable.filter((code) => catalogue[code]?.kind !== 'refusal')).toEqual([]);
   });
 
   it('are listed, with the same scope, for every message that offers one', () => {
     const offers = entries.flatMap(([, {en}]) => [...en.matchAll(/--override ([A-Z]\w+)(:)?/g)]);
     expect(offers.length).toBeGreaterThan(5);
-    for (const [, code = '', colon] of offers) expect(overrides[code]?.scope, code).toBe(colon ? 'host' : 'cluster');
+    for (const [, code = '', colon] of offers)
+      expect(catalogue[code]?.override?.scope, code).toBe(colon ? 'host' : 'cluster');
   });
 
   it('are listed for every planner that marks a refusal as overridable', () => {
     const planners = [...sourcesIn('src/actions'), ...sourcesIn('src/engine/cluster')].filter(({text}) =>
       /\boverridable(: |\(\w+\()/.test(text),
     );
-    const unlisted = planners.filter(({text}) => !Object.keys(overrides).some((code) => text.includes(`'${code}'`)));
+    const unlisted = planners.filter(({text}) => !overridable.some((code) => text.includes(`'${code}'`)));
     expect(planners.length).toBeGreaterThan(5);
     expect(unlisted.map(({path}) => path)).toEqual([]);
   });
 });
 
 describe('the findings reference', () => {
-  it('lists every code exactly once', () => {
-    expect(chapters.flatMap(({messages}) => Object.keys(messages)).sort()).toEqual(Object.keys(catalogue).sort());
-  });
-
   it.each(languages)('is current in %s', (language) => {
     const page = readFileSync(join(root, referencePages[language]), 'utf8');
     expect(page, 'run: node scripts/findings-page.ts').toBe(findingsReference(language));
@@ -106,15 +83,12 @@ describe('the findings reference', () => {
     expect(findingsReference('ko').match(/[이은을와]\([가는를과]\)|\([으이]\)/g)).toBeNull();
   });
 
-  it('is not imported by the program', () => {
-    const importers = sourcesIn('src').filter(({text}) => /(from |import\()'[^']*findings-reference\//.test(text));
-    expect(importers.map(({path}) => path)).toEqual([]);
-  });
-
   it('has the posture lints L01 to L22, and a finding for each one that a command fixes', () => {
     expect(postureLints.map(({id}) => id)).toEqual(
       Array.from({length: 22}, (_unused, index) => `L${String(index + 1).padStart(2, '0')}`),
     );
-    expect(postureLints.filter((lint) => 'commands' in lint && lint.codes.length === 0)).toEqual([]);
+    const reported = entries.flatMap(([, {lint}]) => lint ?? []);
+    expect(postureLints.filter((lint) => 'commands' in lint && !reported.includes(lint.id))).toEqual([]);
+    expect(postureLints.map(({id}) => id)).toEqual(expect.arrayContaining(reported));
   });
 });

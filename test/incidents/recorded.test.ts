@@ -5,13 +5,13 @@ import {copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync}
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {expect, it, onTestFinished} from 'vitest';
-import {incidentLog} from '../../src/cli/console/console-memory.ts';
-import {readRecording} from '../../src/cli/read-recording.ts';
-import {judgeRecording, verdictsOf} from '../../src/cli/replay/rejudge.ts';
-import {isPlannedIncident} from '../../src/core/incident.ts';
-import {isMajorityReachable} from '../../src/incidents/levels.ts';
-import {incidentMarkdown} from '../../src/incidents/report.ts';
-import {headlines} from '../../src/incidents/summary.ts';
+import {isPlannedIncident} from '../../src/base/core/incident.ts';
+import {isMajorityReachable} from '../../src/engine/incidents/levels.ts';
+import {incidentMarkdown} from '../../src/engine/incidents/report.ts';
+import {headlines} from '../../src/engine/incidents/summary.ts';
+import {incidentLog} from '../../src/terminal/cli/console/console-memory.ts';
+import {readRecording} from '../../src/terminal/cli/read-recording.ts';
+import {judgeRecording, verdictsOf} from '../../src/terminal/cli/replay/rejudge.ts';
 
 const folder = join(import.meta.dirname, 'recorded');
 /** `changes` is the most verdict changes allowed. `critical` lists the codes that were really critical. */

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {findingText} from '../../src/base/text/findings.ts';
+import {findingText} from '../../src/engine/findings/catalogue.ts';
 import {userActivityLevels} from '../../src/engine/monitor/user-checks/activities.ts';
 import {userCheckFindings} from '../../src/engine/monitor/user-checks/findings.ts';
 import {parseUserChecks} from '../../src/probes/host/read-user-checks.ts';

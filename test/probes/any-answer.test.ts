@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {matchesGlob} from '../../src/base/core/glob.ts';
 import type {Reading} from '../../src/base/core/reading.ts';
-import {findingText} from '../../src/base/text/findings.ts';
+import {findingText} from '../../src/engine/findings/catalogue.ts';
 import {judge} from '../../src/engine/monitor/judge.ts';
 import {parseAuditLine} from '../../src/engine/runner/audit/chain.ts';
 import {parseRunEvent} from '../../src/engine/runner/record/follow-journal.ts';

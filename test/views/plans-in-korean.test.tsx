@@ -9,7 +9,7 @@ import {type Text, translate} from '../../src/base/core/message.ts';
 import type {EvidenceTable, Plan, PlanResult} from '../../src/base/core/plan.ts';
 import {planHash} from '../../src/base/core/plan-hash.ts';
 import type {Snapshot} from '../../src/base/core/snapshot.ts';
-import {findingText} from '../../src/base/text/findings.ts';
+import {findingText} from '../../src/engine/findings/catalogue.ts';
 import {planText} from '../../src/terminal/cli/run/plan-text.ts';
 import {
   bareSnapshot,

@@ -2,8 +2,8 @@
 
 import type {ReactNode} from 'react';
 import {compareLevels, worstLevel} from '../../../src/base/core/level.ts';
-import {advice} from '../../../src/base/text/advice.ts';
 import {incidentText} from '../../../src/base/text/incidents.ts';
+import {adviceText} from '../../../src/engine/findings/advice.ts';
 import type {FindingStatus} from '../api/status.ts';
 import {LevelMark} from '../kit/level-mark.tsx';
 import {EmptyState} from '../kit/panel.tsx';
@@ -79,7 +79,7 @@ function FindingDetails({finding}: {readonly finding: FindingStatus}): ReactNode
   const say = useSay();
   const {language} = useWords();
   const rule = localizedRule(language, finding.code);
-  const whatToDo = advice[finding.code]?.[language];
+  const whatToDo = adviceText(finding.code, language);
   return (
     <dl className={style['proof']}>
       {rule !== undefined && (

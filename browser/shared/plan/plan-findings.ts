@@ -1,7 +1,7 @@
 // Converts a plan's findings to the form used by the status, with their text from the catalog.
 
 import type {Language} from '../../../src/base/core/message.ts';
-import {findingText} from '../../../src/base/text/findings.ts';
+import {findingText} from '../../../src/engine/findings/catalogue.ts';
 import type {PlanFinding} from '../api/actions.ts';
 import type {FindingStatus} from '../api/status.ts';
 

@@ -1,8 +1,7 @@
 // Localizes the findings in the cluster status with the console's catalog.
 
 import type {Language} from '../../../src/base/core/message.ts';
-import {catalogue, findingText} from '../../../src/base/text/findings.ts';
-import {rules} from '../../../src/base/text/rules.ts';
+import {catalogue, findingText} from '../../../src/engine/findings/catalogue.ts';
 import type {FindingStatus} from '../api/status.ts';
 
 /** A finding that this page's catalog does not know keeps the text that the cluster sent. */
@@ -13,5 +12,5 @@ export function localizedFinding(language: Language, finding: FindingStatus): st
 }
 
 export function localizedRule(language: Language, code: string): string | undefined {
-  return rules[code]?.[language];
+  return catalogue[code]?.rule?.[language];
 }

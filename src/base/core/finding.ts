@@ -1,7 +1,7 @@
 // A finding is one diagnosed fact with a stable code, a severity level, evidence and a remedy. Its text comes from the
-// message catalogue.
+// record of its code (finding-record.ts).
 
-import type {FindingMessages} from '../text/findings.ts';
+import type {FindingRecords} from '../../engine/findings/catalogue.ts';
 import {compareLevels, type FindingLevel} from './level.ts';
 import type {Params} from './message.ts';
 import type {Placeholders} from './message-catalogue.ts';
@@ -21,10 +21,10 @@ export type Evidence = {
  * A stable CamelCase code such as `GaleraSplitBrain` or `VipDuplicate`. The audit log and acknowledgements refer to it,
  * and each code has a message.
  */
-export type FindingCode = keyof FindingMessages;
+export type FindingCode = keyof FindingRecords;
 
 type OpenPlaceholders<Code extends FindingCode, Given> = Exclude<
-  Placeholders<FindingMessages[Code]['en']>,
+  Placeholders<FindingRecords[Code]['en']>,
   'host' | Given
 >;
 

@@ -3,10 +3,9 @@
 import type {Finding, FindingCode} from '../../base/core/finding.ts';
 import {currentStage, type Incident} from '../../base/core/incident.ts';
 import type {Instant} from '../../base/core/reading.ts';
-import {services} from '../../base/core/service.ts';
+import {relationsOf} from '../findings/catalogue.ts';
 import {type Cause, causeRank} from './causes.ts';
-import {consequences, followsFrom, isDiagnosedCause, isSymptomOf} from './consequences.ts';
-import {isDisturbedBy} from './failover-effects.ts';
+import {followsFrom, isDiagnosedCause, isDisturbedBy, isSymptomOf} from './consequences.ts';
 import {recoveryLimitMs} from './recovery-limit.ts';
 import type {Sighting} from './sightings.ts';
 
@@ -82,10 +81,7 @@ export function isConsequence(cause: Tracked, candidate: Candidate, at: Instant)
   if (since < incident.since - leadMs || (incident.witnessed && !witnessed)) return false;
   // Neither a planned operation nor a boot explains a failed unit.
   const isCrash = finding.params['state'] === 'failed' && kind !== 'service';
-  const isNewFault =
-    currentStage(incident) === 'over' &&
-    !holds &&
-    services.some((each) => consequences[each].causes.includes(finding.code));
+  const isNewFault = currentStage(incident) === 'over' && !holds && relationsOf(finding.code).cause !== undefined;
   if (hasOwnAlert || isCrash || isNewFault) return false;
   if (finding.code === 'VipDuplicate')
     return (

@@ -3,11 +3,12 @@
 import type {Finding, FindingCode} from '../../base/core/finding.ts';
 import {type CauseKind, causeKinds} from '../../base/core/incident.ts';
 import {readingValue} from '../../base/core/reading.ts';
-import {type HostName, services} from '../../base/core/service.ts';
+import {type HostName, type ServiceId, services} from '../../base/core/service.ts';
 import {readingOf} from '../../base/core/snapshot.ts';
 import type {Observed} from '../cluster/service-hosts.ts';
+import {relationsOf} from '../findings/catalogue.ts';
 import type {Scope} from './consequences.ts';
-import {consequences, hasSymptoms, majorityLossCodes} from './consequences.ts';
+import {hasSymptoms, majorityLossCodes} from './consequences.ts';
 
 export type Cause = {
   /** Identifies the cause for the whole duration of its incident. */
@@ -44,7 +45,7 @@ export function causesOf(findings: readonly Finding[], observed: Observed): read
     ...plannedOperations(observed),
     ...withCode('VipMaintenance').map(toHostCause('maintenance')),
     ...services.flatMap((service) =>
-      withCode(...consequences[service].causes).map(
+      failuresOf(service, findings).map(
         (finding): Cause => ({
           key: `${service}@${finding.where}`,
           kind: 'service',
@@ -54,6 +55,12 @@ export function causesOf(findings: readonly Finding[], observed: Observed): read
       ),
     ),
   ];
+}
+
+/** The most specific finding comes first. */
+function failuresOf(service: ServiceId, findings: readonly Finding[]): readonly Finding[] {
+  const rank = ({code}: Finding): number => relationsOf(code).cause?.rank ?? 0;
+  return findings.filter(({code}) => relationsOf(code).cause?.of === service).sort((a, b) => rank(a) - rank(b));
 }
 
 /** The cause with the lowest rank claims its consequences first. */

@@ -1,33 +1,13 @@
 // Holds back findings that may only result from readings of different age, until every controller involved has been
 // probed again (docs/development/services.md#readings-of-different-ages).
 
-import type {Finding, FindingCode} from '../../base/core/finding.ts';
+import type {Finding} from '../../base/core/finding.ts';
 import {findingKey} from '../../base/core/finding.ts';
 import type {Instant, Reading} from '../../base/core/reading.ts';
 import {services} from '../../base/core/service.ts';
-import type {PerHostProbe, Snapshot} from '../../base/core/snapshot.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
 import type {Judgement} from '../../base/core/verdict.ts';
-
-/** The findings that compare several controllers, or two files of one, with the probe that confirms each. */
-const confirmingProbe: Readonly<Partial<Record<FindingCode, PerHostProbe>>> = {
-  VipDuplicate: 'keepalived',
-  VipOrphaned: 'keepalived',
-  VipAbsent: 'keepalived',
-  VipMasterWithoutAddress: 'keepalived',
-  VipStaleNeighbour: 'keepalived',
-  GaleraViewsDiffer: 'mariadb',
-  GaleraSplitBrain: 'mariadb',
-  GaleraUnknownMember: 'mariadb',
-  GaleraForeignNode: 'mariadb',
-  RedisTwoMasters: 'redis',
-  RedisStaleMaster: 'redis',
-  RedisSentinelsDisagree: 'redis',
-  RedisReplicaOfAnother: 'redis',
-  RedisClusterDisagreement: 'redis',
-  SlurmDualControl: 'slurm',
-  SlurmStateDirDiverged: 'slurm',
-  GlusterPeerAsymmetry: 'glusterfs',
-};
+import {relationsOf} from '../findings/catalogue.ts';
 
 /** The keys of the poll tasks to run immediately, to confirm the findings that are new in `after`. */
 export function confirmationTasks(before: Judgement | null, after: Judgement): readonly string[] {
@@ -39,7 +19,7 @@ export function confirmationTasks(before: Judgement | null, after: Judgement): r
   const fresh = after.findings.filter(
     (each) => (each.level === 'warning' || each.level === 'critical') && !known.has(findingKey(each)),
   );
-  const confirmations = fresh.flatMap(({code}) => confirmingProbe[code] ?? []).flatMap(onAllHosts);
+  const confirmations = fresh.flatMap(({code}) => relationsOf(code).confirmedBy ?? []).flatMap(onAllHosts);
   // The host probe shows whether an operation announced the change, or the controller has just booted.
   const orders = fresh.length === 0 ? [] : onAllHosts('host');
   const hasReachChanged = hosts.some((host) => before.controllers[host]?.reach !== after.controllers[host]?.reach);
@@ -51,7 +31,7 @@ export function confirmationTasks(before: Judgement | null, after: Judgement): r
  * respond produces a failed reading within the probe's timeout, so no finding is held back for longer.
  */
 export function isUnconfirmed({code, params}: Finding, since: Instant, snapshot: Snapshot): boolean {
-  const probe = confirmingProbe[code];
+  const probe = relationsOf(code).confirmedBy;
   if (probe === undefined) return false;
   const stale = Object.entries<Reading<unknown>>(snapshot.hosts[probe]).filter(
     ([, reading]) => reading.kind === 'seen' && reading.at - reading.tookMs < since,
@@ -67,5 +47,5 @@ export function isUnconfirmed({code, params}: Finding, since: Instant, snapshot:
 
 /** Whether the finding with this key must be confirmed again each time it appears. */
 export function isConfirmedEachTime(key: string): boolean {
-  return key.slice(0, key.indexOf('@')) in confirmingProbe;
+  return relationsOf(key.slice(0, key.indexOf('@'))).confirmedBy !== undefined;
 }

@@ -2,20 +2,11 @@
 // states that the other controllers cannot explain.
 
 import {isNoResponse} from '../../base/core/error.ts';
-import {type Finding, type FindingCode, sortFindings} from '../../base/core/finding.ts';
+import {type Finding, sortFindings} from '../../base/core/finding.ts';
 import {type CellLevel, compareLevels, type FindingLevel, type Level, worstLevel} from '../../base/core/level.ts';
 import {type HostName, majorityOf, mapServices, type ServiceId} from '../../base/core/service.ts';
 import type {Cell, Judgement, ServiceVerdict} from '../../base/core/verdict.ts';
-
-/** Findings that mean that one controller or its service does not respond. */
-const noResponseCodes: readonly FindingCode[] = [
-  'ControllerUnreachable',
-  'RedisNotAnswering',
-  'RedisSentinelNotAnswering',
-  'GaleraSqlSilent',
-  'SlurmctldUnasked',
-  'GlusterBrickUnseen',
-];
+import {relationsOf} from '../findings/catalogue.ts';
 
 /** Whether a majority of the service's controllers was read successfully. */
 function majorityReports({services: all}: Judgement, service: ServiceId): boolean {
@@ -38,7 +29,7 @@ export function levelOverTime(finding: Finding, raw: Judgement, isPassing: boole
   const {code, level, service = 'host', params} = finding;
   if (level === 'critical') return isPassing ? 'warning' : level;
   if (level !== 'unknown' || !isMajorityReachable(raw)) return level;
-  const isUnread = noResponseCodes.includes(code) || (code === 'ReadingLost' && isNoResponse(String(params['reason'])));
+  const isUnread = relationsOf(code).unresponsive || (code === 'ReadingLost' && isNoResponse(String(params['reason'])));
   return isPassing || finding.follows !== undefined || (isUnread && majorityReports(raw, service)) ? 'warning' : level;
 }
 

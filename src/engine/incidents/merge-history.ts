@@ -5,8 +5,7 @@ import {amendFinding, findingKey} from '../../base/core/finding.ts';
 import {currentStage, incidentEndTime, incidentKey} from '../../base/core/incident.ts';
 import {worstLevel} from '../../base/core/level.ts';
 import type {Instant} from '../../base/core/reading.ts';
-import {services} from '../../base/core/service.ts';
-import {consequences} from './consequences.ts';
+import {relationsOf} from '../findings/catalogue.ts';
 
 /** Observers notice the same incident at slightly different times, and a restart interrupts their observation. */
 const slackMs = 30_000;
@@ -32,7 +31,7 @@ function joinRecords(first: RecordedIncident, later: RecordedIncident): Recorded
 function withService(incident: RecordedIncident): RecordedIncident {
   const {kind, cause} = incident;
   if (kind !== 'service' || cause.service !== undefined) return incident;
-  const service = services.find((each) => consequences[each].causes.includes(cause.code));
+  const service = relationsOf(cause.code).cause?.of;
   return service === undefined ? incident : {...incident, cause: amendFinding(cause, {service})};
 }
 

@@ -2,15 +2,12 @@
 
 import type {Finding} from '../../base/core/finding.ts';
 import {type CauseKind, isPlannedIncident} from '../../base/core/incident.ts';
-import {services} from '../../base/core/service.ts';
-import {consequences} from './consequences.ts';
+import {relationsOf} from '../findings/catalogue.ts';
 
 const transferMs = 60 * 60_000;
 const serviceStartMs = 4 * 60_000;
 /** A reading that was taken during a run can remain the newest one for this long. */
 const staleReadingMs = 15_000;
-
-const serviceFailures = new Set(services.flatMap((id) => [...consequences[id].causes, ...consequences[id].outage]));
 
 /**
  * A run waits for the services that it starts, and a planned operation raises no alert. A service that is down after
@@ -18,5 +15,7 @@ const serviceFailures = new Set(services.flatMap((id) => [...consequences[id].ca
  */
 export function recoveryLimitMs(kind: CauseKind, {code}: Finding): number {
   if (/Joining|Donor|Syncing|HealPending/.test(code)) return transferMs;
-  return isPlannedIncident({kind}) && serviceFailures.has(code) ? staleReadingMs : serviceStartMs;
+  const {cause, outageOf} = relationsOf(code);
+  const isServiceDown = cause !== undefined || outageOf !== undefined;
+  return isPlannedIncident({kind}) && isServiceDown ? staleReadingMs : serviceStartMs;
 }

@@ -6,8 +6,8 @@ import type {Language} from '../../base/core/message.ts';
 import {formatClock, formatDateTime, formatDuration} from '../../base/core/quantity.ts';
 import type {Instant} from '../../base/core/reading.ts';
 import {uiText} from '../../base/text/console.ts';
-import {findingText} from '../../base/text/findings.ts';
 import {incidentText} from '../../base/text/incidents.ts';
+import {findingText} from '../findings/catalogue.ts';
 import type {ReportLocale} from './summary.ts';
 import {moveText} from './summary.ts';
 

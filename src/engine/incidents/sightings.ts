@@ -3,8 +3,8 @@
 import {type Finding, findingKey} from '../../base/core/finding.ts';
 import type {Instant} from '../../base/core/reading.ts';
 import type {Snapshot} from '../../base/core/snapshot.ts';
+import {relationsOf} from '../findings/catalogue.ts';
 import {isConfirmedEachTime, isUnconfirmed} from './confirmation.ts';
-import {failoverGraceSeconds} from './failover-effects.ts';
 
 /** A finding that reappears within this time is treated as continuous. */
 export const flickerMs = 5000;
@@ -36,7 +36,7 @@ export class Sightings {
   /** Whether the finding is still within the time that a failover may take. */
   isPassing(finding: Finding): boolean {
     const {since, witnessed} = this.of(finding);
-    return witnessed && this.#at - since < (failoverGraceSeconds.get(finding.code) ?? 0) * 1000;
+    return witnessed && this.#at - since < (relationsOf(finding.code).graceSeconds ?? 0) * 1000;
   }
 
   /** The unconfirmed findings, and a `NoTolerance` that appeared with them, since it comes from the same readings. */

@@ -8,9 +8,8 @@ import type {Language} from '../../base/core/message.ts';
 import {formatClock, formatDuration} from '../../base/core/quantity.ts';
 import type {Judgement} from '../../base/core/verdict.ts';
 import {word} from '../../base/text/cells.ts';
-import {findingText} from '../../base/text/findings.ts';
 import {incidentText} from '../../base/text/incidents.ts';
-import {interruptions} from './consequences.ts';
+import {findingText, relationsOf} from '../findings/catalogue.ts';
 
 export type ReportLocale = {readonly language: Language; readonly zoneOffsetMinutes: number};
 
@@ -73,11 +72,16 @@ function servicesOf(findings: readonly Finding[]): string {
   return [...new Set(findings.flatMap(({service}) => service ?? []))].join(', ');
 }
 
+function mayBlockClients({code, level}: Finding): boolean {
+  const {outageOf, interrupts = false} = relationsOf(code);
+  return level !== 'info' && (interrupts || outageOf !== undefined);
+}
+
 function availabilitySentences({findings, tolerance, services: all}: Judgement, language: Language): readonly string[] {
-  const services = servicesOf(findings.filter(({code, level}) => level !== 'info' && interruptions.includes(code)));
+  const services = servicesOf(findings.filter(mayBlockClients));
   const isComplete =
     Object.values(all).every(({line}) => line.en !== word('not-asked').en) &&
-    !findings.some(({code}) => code === 'SlurmAccountingDown' || code === 'GaleraNotApplying');
+    !findings.some(({code}) => relationsOf(code).degrades);
   return [
     ...(services !== ''
       ? [incidentText(language, 'fails-over', {services})]

@@ -20,7 +20,7 @@ import type {Observed} from '../cluster/service-hosts.ts';
 import type {ClusterConfig} from '../config/schema.ts';
 import {type Candidate, isConsequence, keysByPriority, leadMs, type Tracked} from './attribution.ts';
 import {type Cause, causesOf, controllerReturning} from './causes.ts';
-import {consequences, isDiagnosedCause} from './consequences.ts';
+import {disturbs, isDiagnosedCause} from './consequences.ts';
 import {levelOverTime, withFindings} from './levels.ts';
 import {holdersOf, lastSeen, type Roles, takenAt} from './roles.ts';
 import {flickerMs, Sightings} from './sightings.ts';
@@ -240,7 +240,7 @@ export class IncidentTracker {
       ({service, from, at: then}) =>
         !isDormant &&
         from === old.cause.where &&
-        tracked.scopes.some((scope) => [scope.service, ...consequences[scope.service].disturbs].includes(service)) &&
+        tracked.scopes.some((scope) => disturbs(scope, service)) &&
         then >= old.since - flickerMs &&
         !old.moves.some((each) => each.service === service),
     );

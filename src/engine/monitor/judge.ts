@@ -8,13 +8,13 @@ import type {Cell, Judgement, ServiceVerdict} from '../../base/core/verdict.ts';
 import {word} from '../../base/text/cells.ts';
 import {noneCell} from '../../probes/cells.ts';
 import type {JudgeInput, ServiceJudgement} from '../../probes/judge-types.ts';
-import {watchedServices} from '../../probes/services.ts';
 import {clusterTolerance} from '../../probes/tolerance.ts';
 import {vipOwners} from '../cluster/keepalived.ts';
 import {isBuiltByOthers} from '../cluster/ownership.ts';
 import {presenceFromPeers} from '../cluster/presence.ts';
 import {withReplicaCount} from '../cluster/replica-count.ts';
 import {judgeCrossService} from './cross-service.ts';
+import {judgeService} from './judge-service.ts';
 import {withMajorityLoss} from './majority-loss.ts';
 import {withAdoptionRemedy, withDegradedRemedy, withMaintenanceRemedy} from './remedies.ts';
 import {userActivityLevels} from './user-checks/activities.ts';
@@ -27,7 +27,7 @@ import {userCheckFindings} from './user-checks/findings.ts';
 export function judge(given: JudgeInput): Judgement {
   const input = {...given, config: withReplicaCount(given)};
   const parts = mapServices((id) =>
-    id === 'host' ? watchedServices[id].judge(input) : unlessNotDeployed(input, id, watchedServices[id].judge(input)),
+    id === 'host' ? judgeService(id, input) : unlessNotDeployed(input, id, judgeService(id, input)),
   );
   const services = mapServices((id) => withOffCells(input, id, parts[id].verdict));
   const cross = judgeCrossService(input, services);

@@ -1,16 +1,9 @@
 // Names the common cause when services have no quorum because too many controllers are down or in maintenance.
 
-import {type Finding, type FindingCode, withoutField} from '../../base/core/finding.ts';
+import {type Finding, withoutField} from '../../base/core/finding.ts';
 import {type HostName, majorityOf} from '../../base/core/service.ts';
 import type {ClusterConfig} from '../config/schema.ts';
-
-const noQuorumCodes: readonly FindingCode[] = [
-  'GaleraMembersMissing',
-  'GlusterQuorumLost',
-  'RedisNoQuorum',
-  'RedisClusterDown',
-  'SlurmLeaseNoQuorum',
-];
+import {relationsOf} from '../findings/catalogue.ts';
 
 export function downControllers(findings: readonly Finding[]): readonly HostName[] {
   return findings.filter(({code}) => code === 'ControllerLost').map(({where}) => where);
@@ -22,7 +15,7 @@ export function leavesMajority({nodes: {controllers}}: ClusterConfig, downHosts:
 
 /** A service can run on only some of the controllers, so one must confirm that it has lost its quorum. */
 export function withMajorityLoss(config: ClusterConfig, findings: readonly Finding[]): readonly Finding[] {
-  const lacksQuorum = findings.some(({code, level}) => level === 'critical' && noQuorumCodes.includes(code));
+  const lacksQuorum = findings.some(({code, level}) => level === 'critical' && relationsOf(code).noQuorum);
   const cause = lacksQuorum ? commonCause(config, findings) : undefined;
   if (cause === undefined) return findings;
   // No other controller is healthier than the VIP's owner.

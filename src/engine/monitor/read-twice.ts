@@ -2,7 +2,6 @@
 // suspicion (docs/development/services.md#second-sample).
 
 import {isNoResponse} from '../../base/core/error.ts';
-import type {FindingCode} from '../../base/core/finding.ts';
 import {essentialServices, type HostName, majorityOf, type ServiceId} from '../../base/core/service.ts';
 import type {ProbeId, Snapshot} from '../../base/core/snapshot.ts';
 import type {Judgement} from '../../base/core/verdict.ts';
@@ -10,6 +9,7 @@ import {serversBehind} from '../../probes/mariadb/judge-stall.ts';
 import {probesForService} from '../../probes/services.ts';
 import {presenceFromPeers} from '../cluster/presence.ts';
 import type {Observed} from '../cluster/service-hosts.ts';
+import {relationsOf} from '../findings/catalogue.ts';
 import {type CollectDeps, collect} from './collect.ts';
 import {followGalera} from './follow-galera.ts';
 import {judge as judgeCluster} from './judge.ts';
@@ -65,7 +65,7 @@ export async function readTwice(
       ? mergeReadings(quick, await collect(probes, {...deps, previous: quick}, signal))
       : quick;
   const judged = judge({snapshot: first, config: deps.config, history: []});
-  const hasProblem = judged.level !== 'ok' || judged.findings.some((finding) => needsSecondRead(finding.code));
+  const hasProblem = judged.level !== 'ok' || judged.findings.some(({code}) => relationsOf(code).needsSecondSample);
   const again = new Set(hasProblem ? probesToRepeat(probes, judged) : []);
   if (serversBehind({snapshot: first, config: deps.config}).size > 0) again.add('mariadb');
   if (again.size === 0 || signal.aborted) return {judgement: judged, snapshot: first};
@@ -97,21 +97,6 @@ function isMostlyTimedOut(observed: Observed): boolean {
 function isAnyUnreachable({controllers}: Judgement): boolean {
   return Object.values(controllers).some((controller) => controller.reach === 'lost');
 }
-
-/** These findings are `info` after one sample, and more severe if a second sample confirms them. */
-function needsSecondRead(code: FindingCode): boolean {
-  return codesNeedingSecondSample.has(code);
-}
-
-const codesNeedingSecondSample: ReadonlySet<FindingCode> = new Set<FindingCode>([
-  'GlusterHealPending',
-  'GaleraQueue',
-  'GaleraLinkFlaps',
-  'GaleraPeerDelayed',
-  'GaleraDesynced',
-  'GaleraLag',
-  'GaleraStalled',
-]);
 
 function probesToRepeat(probes: readonly ProbeId[], judged: Judgement): readonly ProbeId[] {
   const affectedServices = new Set<ServiceId>(

@@ -1,11 +1,12 @@
 // Replaces the remedy of a finding where `start` is wrong: in maintenance, while a controller is down, and on a cluster
 // that is not adopted yet.
 
-import {amendFinding, type Finding, type FindingCode, withoutField} from '../../base/core/finding.ts';
+import {amendFinding, type Finding, withoutField} from '../../base/core/finding.ts';
 import {degradedStart} from '../../base/core/remedy.ts';
 import type {Snapshot} from '../../base/core/snapshot.ts';
 import {isInMaintenance} from '../cluster/keepalived.ts';
 import type {Observed} from '../cluster/service-hosts.ts';
+import {relationsOf} from '../findings/catalogue.ts';
 import {downControllers, leavesMajority} from './majority-loss.ts';
 
 /** `start` would start services that an operator has stopped on purpose, so the remedy is `maintenance off`. */
@@ -17,28 +18,6 @@ export function withMaintenanceRemedy(snapshot: Snapshot, findings: readonly Fin
     return isInMaintenance(snapshot, where) ? amendFinding(finding, {remedy: `maintenance off ${where}`}) : finding;
   });
 }
-
-/** The findings that only need a stopped service to be started. */
-const stoppedServiceCodes: readonly FindingCode[] = [
-  'GlusterdDown',
-  'GlusterBrickDown',
-  'GlusterSelfHealDown',
-  'GlusterQuorumLost',
-  'GlusterVolumeStopped',
-  'GlusterMountMissing',
-  'GaleraArbitratorMissing',
-  'RedisNodeDown',
-  'RedisSentinelDown',
-  'SlurmctldDown',
-  'SlurmdbdDown',
-  'SlurmMungeDown',
-  'SlurmNoController',
-  'SlurmLeaseNoQuorum',
-  'SlurmLeaseVoterDown',
-  'KeepalivedDown',
-  'WebProxyDown',
-  'WebServiceDown',
-];
 
 /**
  * `start` needs every controller. While one is down or in maintenance, a majority can start its services but not
@@ -54,7 +33,7 @@ export function withDegradedRemedy({snapshot, config}: Observed, findings: reado
     if (remedy !== 'start') return finding;
     const canStart = leavesMajority(config, downHosts) && !downHosts.includes(where);
     if (canStart && code === 'GaleraNodeDown') return amendFinding(finding, {remedy: 'bootstrap-galera'});
-    if (canStart && stoppedServiceCodes.includes(code)) return amendFinding(finding, {remedy: degradedStart});
+    if (canStart && relationsOf(code).stopped) return amendFinding(finding, {remedy: degradedStart});
     return withoutField(finding, 'remedy');
   });
 }

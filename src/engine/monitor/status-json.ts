@@ -6,7 +6,7 @@ import {storedJson} from '../../base/core/json.ts';
 import {asPhrase, type Language, type Message} from '../../base/core/message.ts';
 import {managedServices} from '../../base/core/service.ts';
 import type {Judgement, ServiceVerdict} from '../../base/core/verdict.ts';
-import {findingText} from '../../base/text/findings.ts';
+import {findingText} from '../findings/catalogue.ts';
 import {incidentJson} from '../incidents/report.ts';
 import {incidentSummary} from '../incidents/summary.ts';
 

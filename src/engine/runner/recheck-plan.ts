@@ -5,8 +5,8 @@ import {HpchaError} from '../../base/core/error.ts';
 import {joinTexts, mapText, type Text} from '../../base/core/message.ts';
 import type {Plan, PlanResult, Step} from '../../base/core/plan.ts';
 import {planHash} from '../../base/core/plan-hash.ts';
-import {findingPhrase} from '../../base/text/findings.ts';
 import {t} from '../../base/text/phrases.ts';
+import {findingPhrase} from '../findings/catalogue.ts';
 
 const maxDifferences = 5;
 

@@ -4,7 +4,7 @@ import * as z from 'zod';
 import type {Finding} from '../../base/core/finding.ts';
 import type {Language, Text} from '../../base/core/message.ts';
 import {formOf, forms} from '../../base/text/action-forms.ts';
-import {findingText} from '../../base/text/findings.ts';
+import {findingText} from '../../engine/findings/catalogue.ts';
 import {languageOf} from '../app/error-body.ts';
 import type {WebApp, WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';

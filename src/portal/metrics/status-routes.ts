@@ -3,7 +3,7 @@
 import * as z from 'zod';
 import type {Language} from '../../base/core/message.ts';
 import type {Judgement} from '../../base/core/verdict.ts';
-import {findingText} from '../../base/text/findings.ts';
+import {findingText} from '../../engine/findings/catalogue.ts';
 import {languageOf} from '../app/error-body.ts';
 import type {WebApp, WebContext} from '../app/web-app.ts';
 import {statusOf} from '../realtime/status-channel.ts';

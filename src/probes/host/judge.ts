@@ -3,7 +3,6 @@
 import type {HostFacts} from '../../base/core/facts/host.ts';
 import type {Finding, FindingCode} from '../../base/core/finding.ts';
 import type {Message} from '../../base/core/message.ts';
-import {readingValue} from '../../base/core/reading.ts';
 import type {HostName} from '../../base/core/service.ts';
 import {shortName} from '../../base/core/short-name.ts';
 import {readingOf} from '../../base/core/snapshot.ts';
@@ -26,7 +25,6 @@ export function judgeHost(input: JudgeInput): ServiceJudgement {
   const findings: Finding[] = [
     ...networkFindings(input),
     ...clockFindings(input),
-    ...lockFindings(input),
     ...backupFindings(input),
     ...safeguardFindings(input),
     ...singleServerFindings(input.config),
@@ -55,16 +53,6 @@ function hostFindings(input: JudgeInput, host: HostName, facts: HostFacts): read
     ...portGuardFindings(input, host, facts),
     ...nameFindings(host, facts),
   ];
-}
-
-/** A running operation is not a fault. It is reported so that operators do not mistake its effects for one. */
-function lockFindings({snapshot, config}: JudgeInput): readonly Finding[] {
-  const lockedHosts = config.nodes.controllers
-    .map(({hostname}) => hostname)
-    .filter((host) => readingValue(readingOf(snapshot, 'host', host))?.locked === true);
-  if (lockedHosts.length === 0) return [];
-  const params = {hosts: lockedHosts.join(', ')};
-  return [{code: 'OperationLockHeld', level: 'info', where: 'cluster', service: 'host', params, remedy: 'runs list'}];
 }
 
 /** Thresholds in percent of available memory. Below them the kernel's OOM killer is likely to act soon. */

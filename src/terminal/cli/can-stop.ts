@@ -3,8 +3,8 @@
 import {drainEffects} from '../../actions/drain-effects.ts';
 import {maintenanceNeeds} from '../../actions/maintenance.ts';
 import {verdictText} from '../../base/text/commands.ts';
-import {findingText} from '../../base/text/findings.ts';
 import {withReplicaCount} from '../../engine/cluster/replica-count.ts';
+import {findingText} from '../../engine/findings/catalogue.ts';
 import {collect} from '../../engine/monitor/collect.ts';
 import {withStalledDatabases} from '../../engine/monitor/follow-galera.ts';
 import type {CliIo} from './io.ts';

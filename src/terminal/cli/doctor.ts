@@ -5,9 +5,9 @@ import {exitCodeForLevel, type FindingLevel, worstLevel} from '../../base/core/l
 import {type Language, translate} from '../../base/core/message.ts';
 import {compressHostlist} from '../../base/core/slurm-hostlist.ts';
 import type {Snapshot} from '../../base/core/snapshot.ts';
-import {findingText} from '../../base/text/findings.ts';
 import {t} from '../../base/text/phrases.ts';
 import {allHosts} from '../../engine/config/hosts.ts';
+import {findingText} from '../../engine/findings/catalogue.ts';
 import {collect} from '../../engine/monitor/collect.ts';
 import {type CheckResult, problemsBeforeSetup, runChecks} from '../doctor/checks.ts';
 import {inspectHosts} from '../doctor/inspect-hosts.ts';

@@ -2,11 +2,11 @@
 
 import {HpchaError} from '../../base/core/error.ts';
 import type {Incident} from '../../base/core/incident.ts';
-import {findingText} from '../../base/text/findings.ts';
 import {incidentText} from '../../base/text/incidents.ts';
 import {t} from '../../base/text/phrases.ts';
 import {findConfig} from '../../engine/config/find-config.ts';
 import {type LoadedConfig, loadConfig} from '../../engine/config/load.ts';
+import {findingText} from '../../engine/findings/catalogue.ts';
 import {clusterIncidents, distinctIncidents} from '../../engine/incidents/merge-history.ts';
 import {incidentJson, incidentMarkdown, reportLines, summaryLine} from '../../engine/incidents/report.ts';
 import {readHistories} from '../../engine/report/read-history.ts';

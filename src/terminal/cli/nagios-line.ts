@@ -5,8 +5,8 @@ import type {Level} from '../../base/core/level.ts';
 import {type Language, translate} from '../../base/core/message.ts';
 import {services} from '../../base/core/service.ts';
 import type {Judgement} from '../../base/core/verdict.ts';
-import {findingText} from '../../base/text/findings.ts';
 import {t} from '../../base/text/phrases.ts';
+import {findingText} from '../../engine/findings/catalogue.ts';
 import {headlines} from '../../engine/incidents/summary.ts';
 
 /** NRPE 2 cuts a plugin's output after 1,023 bytes, and the performance data must fit too. Hangul takes three each. */

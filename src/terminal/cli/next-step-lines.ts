@@ -2,8 +2,8 @@
 
 import type {Finding} from '../../base/core/finding.ts';
 import type {Language} from '../../base/core/message.ts';
-import {nextStep} from '../../base/text/advice.ts';
 import {runText} from '../../base/text/commands.ts';
+import {nextStep} from '../../engine/findings/advice.ts';
 
 export function nextStepLines(finding: Finding, language: Language): readonly string[] {
   const step = nextStep(finding, language);

@@ -8,7 +8,7 @@ import type {Instant} from '../../base/core/reading.ts';
 import {type ServiceId, services} from '../../base/core/service.ts';
 import type {Judgement} from '../../base/core/verdict.ts';
 import {uiText} from '../../base/text/console.ts';
-import {findingText} from '../../base/text/findings.ts';
+import {findingText} from '../../engine/findings/catalogue.ts';
 import {type ConsoleState, notify} from './console-state.ts';
 import {type AcknowledgeLayer, atStart, popLayer, pushLayer, replaceTop} from './layers.ts';
 import {type Effect, type Reduction, withEffect, withoutEffects} from './reduction.ts';

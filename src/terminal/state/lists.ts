@@ -1,7 +1,7 @@
 // The findings that each page lists, with stable keys.
 
 import type {Finding} from '../../base/core/finding.ts';
-import {findingText} from '../../base/text/findings.ts';
+import {findingText} from '../../engine/findings/catalogue.ts';
 import {consequencesOf, headlines} from '../../engine/incidents/summary.ts';
 import {type ConsoleState, topLayer} from './console-state.ts';
 import {currentSortOrder, matchesFilter} from './list-order.ts';

@@ -5,7 +5,7 @@ import {type Language, type Message, type Text, translate} from '../../base/core
 import type {ParamsOf} from '../../base/core/message-catalogue.ts';
 import type {ThemeName} from '../../base/core/theme-name.ts';
 import {type UiTextId, uiText, type uiTexts} from '../../base/text/console.ts';
-import {findingText} from '../../base/text/findings.ts';
+import {findingText} from '../../engine/findings/catalogue.ts';
 import {type GlyphSet, type GlyphSetName, glyphSets, toAscii} from './glyphs.ts';
 import {type Theme, themes} from './theme.ts';
 

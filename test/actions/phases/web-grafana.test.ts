@@ -10,7 +10,7 @@ import {webPhase} from '../../../src/actions/web/deploy.ts';
 import type {GrafanaStatus} from '../../../src/base/core/facts/survey.ts';
 import {revealContent, Secret} from '../../../src/base/core/secret.ts';
 import type {Snapshot} from '../../../src/base/core/snapshot.ts';
-import {findingText} from '../../../src/base/text/findings.ts';
+import {findingText} from '../../../src/engine/findings/catalogue.ts';
 import {bareSnapshot, configOf, seen, survey, withReadings} from '../support/cluster.ts';
 import {fileOn, filesOf, partOf} from '../support/parts.ts';
 

@@ -5,7 +5,7 @@ import type {PhasePart} from '../../../src/actions/phase.ts';
 import type {Finding} from '../../../src/base/core/finding.ts';
 import type {Language} from '../../../src/base/core/message.ts';
 import type {PlanResult} from '../../../src/base/core/plan.ts';
-import {findingText} from '../../../src/base/text/findings.ts';
+import {findingText} from '../../../src/engine/findings/catalogue.ts';
 
 /** The patterns for the fault and the remedy that the text must match in each language. */
 export type Words = Readonly<Record<Language, readonly [fault: RegExp, wayOut: RegExp]>>;

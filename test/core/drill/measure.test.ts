@@ -5,7 +5,7 @@ import type {Attempt} from '../../../src/base/core/drill/attempt.ts';
 import {isStable, measureStream} from '../../../src/base/core/drill/measure.ts';
 import {buildTimeline} from '../../../src/base/core/drill/timeline.ts';
 import {findLostWrites} from '../../../src/base/core/drill/write-loss.ts';
-import {drawTimeline} from '../../../src/base/text/drills.ts';
+import {drawTimeline} from '../../../src/engine/runner/drill/report-markdown.ts';
 
 type Piece = {readonly until: number; readonly result?: Attempt['result']; readonly why?: string};
 

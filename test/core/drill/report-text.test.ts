@@ -2,9 +2,9 @@
 
 import {describe, expect, it} from 'vitest';
 import type {DrillReport} from '../../../src/base/core/drill/report.ts';
-import {reportMarkdown} from '../../../src/base/text/drills.ts';
 import {t} from '../../../src/base/text/phrases.ts';
 import {recognized} from '../../../src/base/text/stored.ts';
+import {reportMarkdown} from '../../../src/engine/runner/drill/report-markdown.ts';
 
 const moments = {injectAt: 5_000, restoreAt: 12_000, greenAt: 15_000, endAt: 20_000};
 const report: DrillReport = {

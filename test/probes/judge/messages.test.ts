@@ -3,7 +3,7 @@
 import {expect, it} from 'vitest';
 import {criticalFinding} from '../../../src/actions/common-findings.ts';
 import type {Finding} from '../../../src/base/core/finding.ts';
-import {catalogue, findingText} from '../../../src/base/text/findings.ts';
+import {catalogue, findingText} from '../../../src/engine/findings/catalogue.ts';
 
 it.each(Object.entries(catalogue))('%s has an English and a Korean message', (_code, {en, ko}) => {
   expect(en).toMatch(/[a-z]/);

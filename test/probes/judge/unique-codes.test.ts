@@ -1,16 +1,13 @@
-// Each finding code is defined only once.
+// The catalogue has every record of the source, and each code has one record.
 
-import {readdirSync} from 'node:fs';
+import {globSync} from 'node:fs';
+import {resolve} from 'node:path';
 import {expect, it} from 'vitest';
+import {catalogue} from '../../../src/engine/findings/catalogue.ts';
 
-it('every code belongs to one message file', async () => {
-  const folder = new URL('../../../src/base/text/findings/', import.meta.url);
-  const owners = new Map<string, string[]>();
-  for (const name of readdirSync(folder).filter((each) => each.endsWith('.ts'))) {
-    const module: Record<string, Record<string, unknown>> = await import(new URL(name, folder).href);
-    for (const code of Object.values(module).flatMap((messages) => Object.keys(messages))) {
-      owners.set(code, [...(owners.get(code) ?? []), name]);
-    }
-  }
-  expect([...owners].filter(([, names]) => names.length > 1)).toEqual([]);
+it('every code of a *.findings.ts file is in the catalogue, and in no other file', async () => {
+  const files = globSync(resolve(import.meta.dirname, '../../../src/**/*.findings.ts'));
+  const modules: Record<string, object>[] = await Promise.all(files.map((file) => import(file)));
+  const codes = modules.flatMap(Object.values).flatMap(Object.keys);
+  expect(codes.sort()).toEqual(Object.keys(catalogue).sort());
 });

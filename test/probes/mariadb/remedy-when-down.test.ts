@@ -3,7 +3,7 @@
 import {describe, expect, it} from 'vitest';
 import {decideGalera} from '../../../src/actions/mariadb/deploy-decide.ts';
 import type {GaleraFacts} from '../../../src/base/core/facts/galera.ts';
-import {findingText} from '../../../src/base/text/findings.ts';
+import {findingText} from '../../../src/engine/findings/catalogue.ts';
 import {judge} from '../../../src/engine/monitor/judge.ts';
 import {configOf, galera, healthy, seen, uuidA, uuidB, withHost} from '../support/readings.ts';
 

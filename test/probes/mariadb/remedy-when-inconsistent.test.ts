@@ -2,7 +2,7 @@
 
 import {describe, expect, it} from 'vitest';
 import type {Snapshot} from '../../../src/base/core/snapshot.ts';
-import {findingText} from '../../../src/base/text/findings.ts';
+import {findingText} from '../../../src/engine/findings/catalogue.ts';
 import {all, config, verdict} from '../support/galera-members.ts';
 import {galera, galeraStatus, healthy, nonPrimary, seen, uuidB, withHost} from '../support/readings.ts';
 

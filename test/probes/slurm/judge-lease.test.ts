@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import {expect, test} from 'vitest';
 import {HpchaError} from '../../../src/base/core/error.ts';
-import {findingText} from '../../../src/base/text/findings.ts';
+import {findingText} from '../../../src/engine/findings/catalogue.ts';
 import {judgeSlurm} from '../../../src/probes/slurm/judge.ts';
 import {parseLeaseStatus} from '../../../src/probes/slurm/read-lease.ts';
 import {lost, unit, withReadings} from '../../actions/support/cluster.ts';

@@ -3,7 +3,7 @@
 import {describe, expect, it} from 'vitest';
 import type {SlurmClusterFacts, SlurmFacts} from '../../../src/base/core/facts/slurm.ts';
 import type {Snapshot} from '../../../src/base/core/snapshot.ts';
-import {findingText} from '../../../src/base/text/findings.ts';
+import {findingText} from '../../../src/engine/findings/catalogue.ts';
 import {judgeSlurm} from '../../../src/probes/slurm/judge.ts';
 import {type Said, saidBy, sceneOf, snapshotOf, transcriptOf} from '../../support/judged-scene.ts';
 import {labConfig} from '../../support/lab-config.ts';

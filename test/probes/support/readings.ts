@@ -9,8 +9,8 @@ import type {Reading} from '../../../src/base/core/reading.ts';
 import type {HostName} from '../../../src/base/core/service.ts';
 import {emptySnapshot, type Snapshot} from '../../../src/base/core/snapshot.ts';
 import type {Judgement} from '../../../src/base/core/verdict.ts';
-import {findingText} from '../../../src/base/text/findings.ts';
 import type {ClusterConfig} from '../../../src/engine/config/schema.ts';
+import {findingText} from '../../../src/engine/findings/catalogue.ts';
 import {configOf} from '../../actions/support/cluster.ts';
 
 export {configOf};

@@ -4,7 +4,7 @@ import {describe, expect, it} from 'vitest';
 import type {Attempt} from '../../../src/base/core/drill/attempt.ts';
 import type {DrillSpec} from '../../../src/base/core/drill/drill.ts';
 import type {DrillReport} from '../../../src/base/core/drill/report.ts';
-import {findingText} from '../../../src/base/text/findings.ts';
+import {findingText} from '../../../src/engine/findings/catalogue.ts';
 import {composeReport, type ReportInput} from '../../../src/engine/runner/drill/compose-report.ts';
 import type {DrillDeps} from '../../../src/engine/runner/drill/drill-deps.ts';
 import {makePermit} from '../../../src/engine/runner/permit.ts';

@@ -8,7 +8,7 @@ import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {withEarlierDrillFindings} from '../../../src/base/core/drill/last-drill.ts';
 import type {DrillReport} from '../../../src/base/core/drill/report.ts';
 import type {Finding} from '../../../src/base/core/finding.ts';
-import {findingText} from '../../../src/base/text/findings.ts';
+import {findingText} from '../../../src/engine/findings/catalogue.ts';
 import {judge} from '../../../src/engine/monitor/judge.ts';
 import {readReports, writeReport} from '../../../src/engine/runner/drill/drill-store.ts';
 import {EarlierDrills, readEarlierDrills, readLastDrills} from '../../../src/engine/runner/drill/last-drills.ts';

@@ -1,7 +1,8 @@
 // Summarises the user checks: whether users can log in, submit and run jobs, store files and use the databases.
 
-import type {Finding, FindingCode} from '../../../base/core/finding.ts';
+import type {Finding} from '../../../base/core/finding.ts';
 import {type Level, worstLevel} from '../../../base/core/level.ts';
+import type {ServiceId} from '../../../base/core/service.ts';
 import {
   failuresToConfirm,
   type UserActivity,
@@ -13,29 +14,17 @@ import {
 import type {Observed} from '../../cluster/service-hosts.ts';
 import {controllersWith} from '../../config/hosts.ts';
 import {userChecksOn} from '../../config/user-checks.ts';
-import {consequences} from '../../incidents/consequences.ts';
+import {relationsOf} from '../../findings/catalogue.ts';
 import {checkMeanings} from './checks.ts';
 import {isRefusedByPolicy} from './findings.ts';
 import {type HostResult, hasFailed, isRecent, resultsOf} from './results.ts';
 
-type Blocker = (finding: Finding) => boolean;
-
-/**
- * A result can be a minute old, so these findings override it. Slurm also accepts a job that must wait for years, and
- * the database check replicates nothing.
- */
-const blockers: Readonly<Record<UserActivity, readonly Blocker[]>> = {
-  login: [hasCode(...consequences.keepalived.outage), blocksSignIn],
-  submit: [hasCode(...consequences.slurm.outage, 'SlurmJobTableFull')],
-  run: [hasCode(...consequences.slurm.outage, 'SlurmAllNodesReserved')],
-  store: [hasCode(...consequences.glusterfs.outage)],
-  database: [hasCode(...consequences.mariadb.outage, ...consequences.redis.outage, 'GaleraStalled')],
-};
-
-/** With these findings the checks pass, although one server returns other data than the rest. */
-const impairments: Partial<Record<FindingCode, UserActivity>> = {
-  GaleraNotApplying: 'database',
-  GaleraDataDiffers: 'database',
+const requiredServices: Readonly<Record<UserActivity, readonly ServiceId[]>> = {
+  login: ['keepalived'],
+  submit: ['slurm'],
+  run: ['slurm'],
+  store: ['glusterfs'],
+  database: ['mariadb', 'redis'],
 };
 
 /** Returns undefined if no controller has a result, as on a cluster that other tools have built. */
@@ -48,12 +37,14 @@ export function userActivityLevels(observed: Observed, findings: readonly Findin
     .flatMap((name) => checkMeanings[name].activities);
   const levels = userActivities.flatMap((activity): readonly (readonly [UserActivity, Level])[] => {
     const byFindings = problems
-      .filter((finding) => blockers[activity].some((blocks) => blocks(finding)))
+      .filter((finding) => isBlockedBy(activity, finding))
       .map(({level}): Level => (level === 'unknown' ? 'unknown' : 'critical'));
     const byChecks = checked
       .filter((name) => checkMeanings[name].activities.includes(activity))
       .map((name) => checkLevel(usableResults(observed, name, problems)));
-    const byImpairments = problems.filter(({code}) => impairments[code] === activity).map((): Level => 'warning');
+    const byImpairments = problems
+      .filter(({code}) => relationsOf(code).impairs === activity)
+      .map((): Level => 'warning');
     const all = [...byFindings, ...byImpairments, ...byChecks];
     if (all.length > 0) return [[activity, worstLevel(all)]];
     return expected.includes(activity) ? [[activity, 'unknown']] : [];
@@ -61,8 +52,14 @@ export function userActivityLevels(observed: Observed, findings: readonly Findin
   return Object.fromEntries(levels);
 }
 
-function hasCode(...codes: readonly FindingCode[]): Blocker {
-  return ({code}) => codes.includes(code);
+/**
+ * A result can be a minute old, so these findings override it. Slurm also accepts a job that must wait for years, and
+ * the database check replicates nothing.
+ */
+function isBlockedBy(activity: UserActivity, finding: Finding): boolean {
+  const {outageOf, blocks = []} = relationsOf(finding.code);
+  if (blocks.includes(activity) || (activity === 'login' && blocksSignIn(finding))) return true;
+  return outageOf !== undefined && requiredServices[activity].includes(outageOf);
 }
 
 /** The portal's check reaches nginx, but does not sign in. */

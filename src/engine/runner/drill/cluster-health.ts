@@ -2,8 +2,8 @@
 
 import type {Finding} from '../../../base/core/finding.ts';
 import {concat, type Text} from '../../../base/core/message.ts';
-import {findingPhrase} from '../../../base/text/findings.ts';
 import {t} from '../../../base/text/phrases.ts';
+import {findingPhrase} from '../../findings/catalogue.ts';
 import type {ClusterStatus, DrillDeps} from './drill-deps.ts';
 
 /** In a lab, VIP moves caused by earlier drills are no reason to wait ten minutes. */

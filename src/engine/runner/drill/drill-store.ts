@@ -7,10 +7,10 @@ import {HpchaError} from '../../../base/core/error.ts';
 import {storedJson} from '../../../base/core/json.ts';
 import {systemCode} from '../../../base/core/system-code.ts';
 import {writeDurably} from '../../../base/system/write-durably.ts';
-import {reportMarkdown} from '../../../base/text/drills.ts';
 import {t} from '../../../base/text/phrases.ts';
 import {parseAnyStored} from '../../../base/text/stored.ts';
 import {storeLastDrill} from './last-drills.ts';
+import {reportMarkdown} from './report-markdown.ts';
 
 const retainedReports = 200;
 

@@ -7,7 +7,7 @@ import type {Plan, Step} from '../../../base/core/plan.ts';
 import type {RunEvent, RunEventOf, StepResult} from '../../../base/core/run-event.ts';
 import {countsLine, findStage, findStep} from '../../../base/core/run-progress.ts';
 import {runText} from '../../../base/text/commands.ts';
-import {findingText} from '../../../base/text/findings.ts';
+import {findingText} from '../../../engine/findings/catalogue.ts';
 import {actorText} from '../../../engine/runner/actor.ts';
 import {padTo} from './plan-text.ts';
 

@@ -9,7 +9,7 @@ import type {RunProgress} from '../../../base/core/run-progress.ts';
 import type {Snapshot} from '../../../base/core/snapshot.ts';
 import {retry} from '../../../base/system/retry.ts';
 import {runText} from '../../../base/text/commands.ts';
-import {findingText} from '../../../base/text/findings.ts';
+import {findingText} from '../../../engine/findings/catalogue.ts';
 import type {ActionRequest} from '../../../engine/operate/plan-action.ts';
 import {startRun} from '../../../engine/operate/start-run.ts';
 import {lockedError} from '../../../engine/runner/lock/read-locks.ts';

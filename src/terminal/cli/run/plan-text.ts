@@ -7,9 +7,9 @@ import type {EvidenceTable, Plan, Stage} from '../../../base/core/plan.ts';
 import {isLarge} from '../../../base/core/plan-packing.ts';
 import type {RunCounts} from '../../../base/core/run-event.ts';
 import {compressHostlist} from '../../../base/core/slurm-hostlist.ts';
-import {advice} from '../../../base/text/advice.ts';
 import {runText} from '../../../base/text/commands.ts';
-import {findingText} from '../../../base/text/findings.ts';
+import {adviceText} from '../../../engine/findings/advice.ts';
+import {findingText} from '../../../engine/findings/catalogue.ts';
 import type {StepPreview} from '../../../engine/runner/preview.ts';
 import {nextStepLines} from '../next-step-lines.ts';
 
@@ -53,7 +53,7 @@ export function refusalText(findings: readonly Finding[], language: Language, ev
   const lines = findings.flatMap((finding, at) => [
     `✖ ${findingText(finding, language)}`,
     // The other messages contain their advice.
-    ...(finding.code in advice ? nextStepLines(finding, language) : []),
+    ...(adviceText(finding.code, language) === undefined ? [] : nextStepLines(finding, language)),
     ...(showsOverrideHint(findings, at, language)
       ? [`    ${runText(language, 'override')} --override ${finding.code}:${finding.where}`]
       : []),
