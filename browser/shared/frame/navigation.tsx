@@ -10,10 +10,10 @@ import {useSession} from '../session/use-session.tsx';
 import {useSay} from '../words/use-words.tsx';
 import type {ApplicationName} from './applications.ts';
 import {applications} from './applications.ts';
-import {LanguageButton, SchemeButton} from './look-buttons.tsx';
 import {Mark} from './mark.tsx';
 import style from './navigation.module.css';
 import type {PageEntry} from './page-entry.ts';
+import {LanguageButton, SchemeButton} from './preference-buttons.tsx';
 
 type NavigationProps = {
   readonly application: ApplicationName;

@@ -1,15 +1,15 @@
 // Mounts an application with its providers: theme, language, router, session and live connection.
 
 import '@mantine/core/styles.css';
-import '../look/tokens.css';
-import '../look/base.css';
+import '../theme/tokens.css';
+import '../theme/base.css';
 import {MantineProvider} from '@mantine/core';
 import {StrictMode} from 'react';
 import {createRoot} from 'react-dom/client';
 import {LiveProvider} from '../live/use-live.tsx';
-import {theme, variables} from '../look/theme.ts';
 import {RouteProvider} from '../route/router.tsx';
 import {SessionGate} from '../session/session-gate.tsx';
+import {theme, variables} from '../theme/theme.ts';
 import {WordsProvider} from '../words/use-words.tsx';
 import type {ApplicationName} from './applications.ts';
 import {applications} from './applications.ts';

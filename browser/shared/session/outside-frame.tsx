@@ -2,8 +2,8 @@
 
 import type {ReactNode} from 'react';
 import {useEffect} from 'react';
-import {LanguageButton, SchemeButton} from '../frame/look-buttons.tsx';
 import {Mark} from '../frame/mark.tsx';
+import {LanguageButton, SchemeButton} from '../frame/preference-buttons.tsx';
 import {useSay} from '../words/use-words.tsx';
 import style from './outside-frame.module.css';
 

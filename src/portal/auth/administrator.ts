@@ -111,8 +111,8 @@ export async function resetFromStdin(settingsFile: string, name: string, io: Adm
     return await withDatabase(settingsFile, io, async (galera) => {
       const sessions = redisSessionStore(redis.open);
       const stores = {users: sqlUserStore(galera), secondFactors: sqlSecondFactors(galera)};
-      const parts = {...stores, sessions, attempts: redisAttempts(redis.open), hash: hashPassword};
-      return printReset(await resetPassword(parts, name, password), name, settings, io);
+      const deps = {...stores, sessions, attempts: redisAttempts(redis.open), hash: hashPassword};
+      return printReset(await resetPassword(deps, name, password), name, settings, io);
     });
   } finally {
     redis.end();

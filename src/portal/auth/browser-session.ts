@@ -28,13 +28,13 @@ export type SessionResponse = {
 
 /** Starts a session. Its ID is always new and never taken from the client, which prevents session fixation. */
 export async function beginSession(
-  parts: AuthDeps,
+  deps: AuthDeps,
   user: User,
   request: FastifyRequest,
   reply: FastifyReply,
   isCsrfStored = storesCsrf(request),
 ): Promise<SessionResponse> {
-  const now = parts.context.now();
+  const now = deps.context.now();
   const session: Session = {
     sid: newSid(),
     userId: user.id,
@@ -43,9 +43,9 @@ export async function beginSession(
     createdAt: now,
     agent: agentOf(request),
   };
-  await endPresentedSession(parts, request);
-  await inRedis(() => parts.sessions.write(session));
-  return issueTokens(parts, user, session, reply, isCsrfStored);
+  await endPresentedSession(deps, request);
+  await inRedis(() => deps.sessions.write(session));
+  return issueTokens(deps, user, session, reply, isCsrfStored);
 }
 
 export function newSid(): string {
@@ -54,29 +54,29 @@ export function newSid(): string {
 
 /** Refreshes the session of the refresh cookie, or revokes it if that cookie was already used. */
 export async function continueSession(
-  parts: AuthDeps,
+  deps: AuthDeps,
   token: RefreshToken,
   request: FastifyRequest,
   reply: FastifyReply,
 ): Promise<SessionResponse> {
   // Query the database first. If it is down, nothing has been rotated, and the same token works later.
-  const user = await parts.users.byId(token.userId);
+  const user = await deps.users.byId(token.userId);
   if (user === undefined || user.disabled || user.epoch !== token.epoch) {
-    await inRedis(() => parts.sessions.end(token.sid));
+    await inRedis(() => deps.sessions.end(token.sid));
     throw new WebRefusal('refresh-invalid');
   }
-  const objection = await renewalObjection(parts, user, request.ip);
+  const objection = await renewalObjection(deps, user, request.ip);
   if (objection !== undefined) {
-    parts.context.log('info', 'session-not-renewed', {user: user.name, why: objection});
-    await inRedis(() => parts.sessions.end(token.sid));
+    deps.context.log('info', 'session-not-renewed', {user: user.name, why: objection});
+    await inRedis(() => deps.sessions.end(token.sid));
     throw new WebRefusal('refresh-invalid');
   }
-  const session = await inRedis(() => advance(parts, token, agentOf(request)));
-  if (parts.context.now() - session.createdAt > providerSessionMs(parts, user)) {
-    await inRedis(() => parts.sessions.end(token.sid));
+  const session = await inRedis(() => advance(deps, token, agentOf(request)));
+  if (deps.context.now() - session.createdAt > providerSessionMs(deps, user)) {
+    await inRedis(() => deps.sessions.end(token.sid));
     throw new WebRefusal('refresh-invalid');
   }
-  return issueTokens(parts, user, session, reply, storesCsrf(request));
+  return issueTokens(deps, user, session, reply, storesCsrf(request));
 }
 
 const defaultProviderSessionHours = 8;
@@ -91,8 +91,8 @@ function providerSessionMs({context}: AuthDeps, user: User): number {
 }
 
 /** Tries at most twice: if a concurrent request rotated the token, the decision is made again. */
-async function advance(parts: AuthDeps, token: RefreshToken, agent: string, again = true): Promise<Session> {
-  const {sessions, context} = parts;
+async function advance(deps: AuthDeps, token: RefreshToken, agent: string, again = true): Promise<Session> {
+  const {sessions, context} = deps;
   const decision = decideRefresh(token, await sessions.read(token.sid), agent, context.now());
   switch (decision.kind) {
     case 'over':
@@ -107,19 +107,19 @@ async function advance(parts: AuthDeps, token: RefreshToken, agent: string, agai
       if (decision.from === undefined) await sessions.write(decision.next);
       else if (!(await sessions.advance(decision.from, decision.next))) {
         if (!again) throw new WebRefusal('session-store-down', {}, {retryAfterSeconds: 1});
-        return advance(parts, token, agent, false);
+        return advance(deps, token, agent, false);
       }
       return decision.next;
   }
 }
 
 /** Revokes the sessions whose refresh tokens the browser still holds, if any. */
-async function endPresentedSession(parts: AuthDeps, request: FastifyRequest): Promise<void> {
-  await endSessions(parts, allRefreshTokens(parts.refresh, request));
+async function endPresentedSession(deps: AuthDeps, request: FastifyRequest): Promise<void> {
+  await endSessions(deps, allRefreshTokens(deps.refresh, request));
 }
 
-export async function endSessions(parts: AuthDeps, tokens: readonly RefreshToken[]): Promise<void> {
-  for (const sid of new Set(tokens.map((token) => token.sid))) await inRedis(() => parts.sessions.end(sid));
+export async function endSessions(deps: AuthDeps, tokens: readonly RefreshToken[]): Promise<void> {
+  for (const sid of new Set(tokens.map((token) => token.sid))) await inRedis(() => deps.sessions.end(sid));
 }
 
 function storesCsrf(request: FastifyRequest): boolean {
@@ -133,16 +133,16 @@ export function claimsOf(user: User, sid: string): Parameters<AuthDeps['sign']>[
 }
 
 async function issueTokens(
-  parts: AuthDeps,
+  deps: AuthDeps,
   user: User,
   session: Session,
   reply: FastifyReply,
   isCsrfStored: boolean,
 ): Promise<SessionResponse> {
   const {sid, generation, rotatedAt} = session;
-  const {token, expiresAt} = await parts.sign(claimsOf(user, sid));
+  const {token, expiresAt} = await deps.sign(claimsOf(user, sid));
   const issuedAt = Math.floor(rotatedAt / 1000);
-  const refresh = parts.refresh.write({sid, userId: user.id, epoch: user.epoch, generation, issuedAt});
+  const refresh = deps.refresh.write({sid, userId: user.id, epoch: user.epoch, generation, issuedAt});
   const csrf = csrfTokenOf(sid);
   const idleSeconds = idleMs / 1000;
   deleteDuplicates(reply);

@@ -24,18 +24,18 @@ type Credentials = {
  * whether the name, the password or the account was the problem, and an unknown name takes as long as a known one.
  */
 export function checkCredentials(
-  parts: AuthDeps,
+  deps: AuthDeps,
   given: Credentials,
 ): Promise<{readonly user: User; readonly hasSecondFactor: boolean}> {
-  return throttled(parts, given, async () => {
-    const user = await passwordOwner(parts, given);
-    return {user, hasSecondFactor: await checkCode(parts, user, given)};
+  return throttled(deps, given, async () => {
+    const user = await passwordOwner(deps, given);
+    return {user, hasSecondFactor: await checkCode(deps, user, given)};
   });
 }
 
 /** Checks only the password, for a user who is already signed in. */
-export function checkPassword(parts: AuthDeps, given: Credentials): Promise<User> {
-  return throttled(parts, given, () => passwordOwner(parts, given));
+export function checkPassword(deps: AuthDeps, given: Credentials): Promise<User> {
+  return throttled(deps, given, () => passwordOwner(deps, given));
 }
 
 /** For a form that asks for the password again. Its page would take the status 401 for an expired session. */
@@ -52,11 +52,11 @@ export async function asConfirmation<T>(check: Promise<T>): Promise<T> {
 const failedGuesses: readonly RefusalCode[] = ['sign-in-failed', 'second-factor-wrong', 'pam-unavailable'];
 
 /** Only a complete success resets a counter. Otherwise the right password would allow unlimited guesses of the code. */
-async function throttled<T>(parts: AuthDeps, given: Credentials, check: () => Promise<T>): Promise<T> {
-  const {attempts} = parts;
+async function throttled<T>(deps: AuthDeps, given: Credentials, check: () => Promise<T>): Promise<T> {
+  const {attempts} = deps;
   const counts = attemptCounts(given.name, given.address);
   const {pair, name, address} = counts;
-  await chargeAttempt(parts, counts);
+  await chargeAttempt(deps, counts);
   const result = await check().catch(async (error: unknown) => {
     // After any other error, such as a database that is down or a missing code, nothing was guessed wrongly.
     const isFailedGuess = error instanceof WebRefusal && failedGuesses.includes(error.refusal);
@@ -68,24 +68,24 @@ async function throttled<T>(parts: AuthDeps, given: Credentials, check: () => Pr
 }
 
 /** A name that belongs to any other kind of portal user never reaches PAM, so a Unix account cannot take it over. */
-async function passwordOwner(parts: AuthDeps, given: Credentials): Promise<User> {
-  const {context} = parts;
+async function passwordOwner(deps: AuthDeps, given: Credentials): Promise<User> {
+  const {context} = deps;
   const startedAt = performance.now();
-  const known = await parts.users.byName(given.name);
+  const known = await deps.users.byName(given.name);
   const isPamEnabled = context.settings.pam !== undefined;
   const usesPam = isPamEnabled && (known === undefined || (isPamUser(known) && !known.disabled));
-  const decision = usesPam ? await pamRole(parts, given) : undefined;
-  if (decision !== undefined && 'role' in decision) return pamUser(parts, given.name, decision.role, known);
-  if (!usesPam && (await matchesHash(parts, known, given.password)) && known !== undefined) return known;
+  const decision = usesPam ? await pamRole(deps, given) : undefined;
+  if (decision !== undefined && 'role' in decision) return pamUser(deps, given.name, decision.role, known);
+  if (!usesPam && (await matchesHash(deps, known, given.password)) && known !== undefined) return known;
   // The name field may contain a password typed by mistake, so only names that exist are logged.
   context.log('warning', 'sign-in-failed', {user: known?.name ?? null, from: given.address, pam: decision?.why});
-  if (isPamEnabled) await sleep(startedAt + parts.pam.minRefusalMs - performance.now());
+  if (isPamEnabled) await sleep(startedAt + deps.pam.minRefusalMs - performance.now());
   throw new WebRefusal('sign-in-failed');
 }
 
-async function matchesHash(parts: AuthDeps, user: User | undefined, password: Secret): Promise<boolean> {
-  const {users, passwords} = parts;
-  const hash = user?.passwordHash ?? parts.nobody;
+async function matchesHash(deps: AuthDeps, user: User | undefined, password: Secret): Promise<boolean> {
+  const {users, passwords} = deps;
+  const hash = user?.passwordHash ?? deps.nobody;
   const matches = await passwords.verify(hash, password);
   if (user === undefined || user.passwordHash === null || user.disabled || !matches) return false;
   if (passwords.isOutdated(hash)) await users.rehash(user.id, hash, await passwords.hash(password));
@@ -96,12 +96,12 @@ async function matchesHash(parts: AuthDeps, user: User | undefined, password: Se
  * Rejects with `locked-out` while the name or the address must wait. A refused attempt is refunded on every counter.
  * Otherwise one persistent address could fill the counter of a name and lock its owner out everywhere.
  */
-async function chargeAttempt(parts: AuthDeps, counts: ReturnType<typeof attemptCounts>): Promise<void> {
+async function chargeAttempt(deps: AuthDeps, counts: ReturnType<typeof attemptCounts>): Promise<void> {
   const charged: AttemptCount[] = [];
   for (const count of [counts.pair, counts.address, counts.name]) {
-    const wait = await inRedis(() => parts.attempts.charge(count, parts.context.now()));
+    const wait = await inRedis(() => deps.attempts.charge(count, deps.context.now()));
     if (wait > 0) {
-      await inRedis(() => Promise.all(charged.map((one) => parts.attempts.refund(one))));
+      await inRedis(() => Promise.all(charged.map((one) => deps.attempts.refund(one))));
       const seconds = Math.ceil(wait / 1000);
       throw new WebRefusal('locked-out', {seconds}, {retryAfterSeconds: seconds});
     }

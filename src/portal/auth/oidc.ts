@@ -140,11 +140,11 @@ const offerSchema = z.object({enabled: z.boolean(), ready: z.boolean()});
 
 const attemptSchema = z.object({state: z.string(), nonce: z.string(), verifier: z.string(), to: targetSchema.shape.to});
 
-export async function addOidcRoutes(app: WebApp, parts: AuthDeps): Promise<void> {
-  const {oidc, origins} = parts.context.settings;
+export async function addOidcRoutes(app: WebApp, deps: AuthDeps): Promise<void> {
+  const {oidc, origins} = deps.context.settings;
   // Browsers write host names in lower case, and a provider compares the redirect URI exactly.
   const home = origins[0] === undefined ? undefined : new URL(origins[0]).origin;
-  const secret = oidc === null ? undefined : await readSecret(parts);
+  const secret = oidc === null ? undefined : await readSecret(deps);
   const shown = {enabled: oidc !== null, ready: secret !== 'unreadable'};
   app.get('/oidc', {schema: {response: {200: offerSchema}}}, async () => shown);
   if (oidc === null || home === undefined) return;
@@ -154,7 +154,7 @@ export async function addOidcRoutes(app: WebApp, parts: AuthDeps): Promise<void>
       app.get(path, {schema: {hide: true}}, async (_request, reply) => reply.redirect('/', 302));
     return;
   }
-  const client = makeOidcClient(oidc, `${home}/api/auth/oidc/callback`, secret, parts.context.settings.groups?.claim);
+  const client = makeOidcClient(oidc, `${home}/api/auth/oidc/callback`, secret, deps.context.settings.groups?.claim);
   app.get('/oidc/start', {schema: {querystring: targetSchema}}, async (request, reply) => {
     const {to} = request.query;
     // The provider redirects to the canonical host name, so the cookie must be set there.
@@ -168,13 +168,13 @@ export async function addOidcRoutes(app: WebApp, parts: AuthDeps): Promise<void>
         .setCookie(cookieNames.oidc, encoded, cookieAttributes('oidc', attemptSeconds))
         .redirect(url.href, 302);
     } catch (thrown) {
-      return reply.redirect(signInPage(to, reasonOf(parts, request, thrown)), 302);
+      return reply.redirect(signInPage(to, reasonOf(deps, request, thrown)), 302);
     }
   });
   app.get('/oidc/callback', {schema: {hide: true}}, async (request, reply) => {
     const found = attemptOf(request);
     void reply.clearCookie(cookieNames.oidc, cookieAttributes('oidc', 0));
-    return signInExternally(parts, request, reply, found?.to ?? '/', async () => {
+    return signInExternally(deps, request, reply, found?.to ?? '/', async () => {
       if (found === undefined)
         throw new WebRefusal('oidc-failed', {}, {cause: new Error('the sign-in was not started in this browser')});
       return client.finish(new URL(request.url, home), found);

@@ -18,19 +18,19 @@ import {logSignIn} from './session-routes.ts';
  * any refusal.
  */
 export async function signInExternally(
-  parts: AuthDeps,
+  deps: AuthDeps,
   request: FastifyRequest,
   reply: FastifyReply,
   to: string,
   identify: () => Promise<Identity>,
 ): Promise<FastifyReply> {
   try {
-    const user = await userOf(parts, await identify());
-    logSignIn(parts, user, request, parts.context.settings.saml ? 'saml' : 'oidc');
-    const {csrf} = await beginSession(parts, user, request, reply, true);
+    const user = await userOf(deps, await identify());
+    logSignIn(deps, user, request, deps.context.settings.saml ? 'saml' : 'oidc');
+    const {csrf} = await beginSession(deps, user, request, reply, true);
     return sendOnwardPage(reply, to, csrf);
   } catch (thrown) {
-    return reply.redirect(signInPage(to, reasonOf(parts, request, thrown)), 302);
+    return reply.redirect(signInPage(to, reasonOf(deps, request, thrown)), 302);
   }
 }
 

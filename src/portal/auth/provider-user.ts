@@ -17,11 +17,11 @@ const maxSubjectLength = 255;
  * If groups are mapped to roles, the provider decides at each sign-in: a member of a mapped group is created on demand,
  * and everyone else is refused. Rejects with IdentityRefused.
  */
-export async function userOf(parts: AuthDeps, identity: Identity): Promise<User> {
-  const linked = await linkedUser(parts, identity);
+export async function userOf(deps: AuthDeps, identity: Identity): Promise<User> {
+  const linked = await linkedUser(deps, identity);
   if (linked?.disabled) throw new IdentityRefused('no-user', identity, 'the portal user is disabled');
-  const groupRoles = parts.context.settings.groups?.roles ?? {};
-  if (Object.keys(groupRoles).length === 0) return linked ?? linkUser(parts, identity, undefined);
+  const groupRoles = deps.context.settings.groups?.roles ?? {};
+  if (Object.keys(groupRoles).length === 0) return linked ?? linkUser(deps, identity, undefined);
   // Missing groups do not prove that the person has left them, so nothing is revoked.
   if (identity.groups === 'too-many')
     throw new IdentityRefused(
@@ -31,13 +31,13 @@ export async function userOf(parts: AuthDeps, identity: Identity): Promise<User>
     );
   const role = highestRole(groupRoles, identity.groups);
   if (role === undefined) {
-    if (linked !== undefined) await revokeAccess(parts, linked);
+    if (linked !== undefined) await revokeAccess(deps, linked);
     throw new IdentityRefused('no-group', identity, 'none of the groups is listed in web.groups.roles');
   }
-  const user = linked ?? (await linkUser(parts, identity, role));
-  const changed = await changeRole(parts, user, role);
+  const user = linked ?? (await linkUser(deps, identity, role));
+  const changed = await changeRole(deps, user, role);
   if (changed !== 'last-admin') return changed;
-  await revokeAccess(parts, user);
+  await revokeAccess(deps, user);
   throw new IdentityRefused('last-admin', identity, `the last administrator cannot get the role ${role}`);
 }
 
@@ -74,20 +74,20 @@ function isLinked({oidcSubject}: User, identity: Identity): boolean {
  * The first sign-in links the prepared user of that name, or creates one if the groups give a role. A user who has a
  * password is never taken over, because some providers let people choose their own name.
  */
-async function linkUser(parts: AuthDeps, identity: Identity, role: Role | undefined): Promise<User> {
+async function linkUser(deps: AuthDeps, identity: Identity, role: Role | undefined): Promise<User> {
   const refusal = (why: string): Error => new IdentityRefused('no-user', identity, why);
   const name = portalName(identity);
   if (name === undefined) throw refusal('the name is not a valid user name');
   if (!identity.isNameVerified)
     throw new IdentityRefused('unverified', identity, 'the provider has not verified the email address');
-  const prepared = await parts.users.byName(name);
+  const prepared = await deps.users.byName(name);
   if (prepared?.disabled) throw refusal('the portal user is disabled');
   if (prepared === undefined && role === undefined) throw refusal('no portal user has this name');
   const subject = storedSubject(identity);
-  if (prepared !== undefined) await succeeds(parts.users.bindOutside(prepared.id, subject), 'user-exists');
-  else if (role !== undefined) await addUser(parts, {name, role, subject});
+  if (prepared !== undefined) await succeeds(deps.users.linkExternalSubject(prepared.id, subject), 'user-exists');
+  else if (role !== undefined) await addUser(deps, {name, role, subject});
   // A concurrent sign-in may have been faster, so only the stored link counts.
-  const user = await parts.users.byName(name);
+  const user = await deps.users.byName(name);
   if (user !== undefined && isLinked(user, identity)) return user;
   throw refusal(
     user !== undefined && user.passwordHash !== null
@@ -115,14 +115,14 @@ async function addUser({users, accounts, context}: AuthDeps, {name, role, subjec
     context.log('warning', 'unix-not-bound', {user: name, account, why: fault ?? 'another portal user is bound to it'});
 }
 
-export async function changeRole(parts: AuthDeps, user: User, role: Role): Promise<User | 'last-admin'> {
+export async function changeRole(deps: AuthDeps, user: User, role: Role): Promise<User | 'last-admin'> {
   if (user.role === role) return user;
-  const changing = parts.users.change(user.id, {role});
+  const changing = deps.users.change(user.id, {role});
   if (!(await succeeds(changing, 'last-admin'))) return 'last-admin';
   const changed = await changing;
   if (changed === undefined) throw new WebRefusal('user-unknown');
-  parts.context.log('info', 'user-changed', {user: user.name, role, by: 'groups'});
-  await inRedis(() => parts.sessions.raiseEpoch(changed.id, changed.epoch));
+  deps.context.log('info', 'user-changed', {user: user.name, role, by: 'groups'});
+  await inRedis(() => deps.sessions.raiseEpoch(changed.id, changed.epoch));
   return changed;
 }
 
@@ -130,11 +130,11 @@ export async function changeRole(parts: AuthDeps, user: User, role: Role): Promi
  * Removes everything that would work without the provider: the sessions, a password, and the role. The last
  * administrator keeps the role, but has no way left to use it.
  */
-async function revokeAccess(parts: AuthDeps, user: User): Promise<void> {
-  const epoch = await parts.users.setPassword(user.id, null, false);
-  parts.context.log('info', 'user-signed-out', {user: user.name, by: 'groups'});
-  await inRedis(() => parts.sessions.raiseEpoch(user.id, epoch));
-  await changeRole(parts, user, 'user');
+async function revokeAccess(deps: AuthDeps, user: User): Promise<void> {
+  const epoch = await deps.users.setPassword(user.id, null, false);
+  deps.context.log('info', 'user-signed-out', {user: user.name, by: 'groups'});
+  await inRedis(() => deps.sessions.raiseEpoch(user.id, epoch));
+  await changeRole(deps, user, 'user');
 }
 
 /** Resolves to false if the work is refused with the expected code. Any other error is rethrown. */

@@ -38,7 +38,7 @@ export const registerAuth: RegisterService = async (app, context) => {
 export function registerAuthWith(stores: AuthStores): RegisterService {
   return async (app, context) => {
     const {settings, now, credential, health} = context;
-    const parts: AuthDeps = {
+    const deps: AuthDeps = {
       ...stores,
       context,
       sign: makeSignToken(await credential('jwt_seed'), settings, now),
@@ -47,11 +47,11 @@ export function registerAuthWith(stores: AuthStores): RegisterService {
     };
     health.add('database', {essential: true, check: stores.users.ping});
     health.add('redis', {essential: true, check: stores.sessions.ping});
-    addSessionRoutes(app, parts);
-    addSecondFactorRoutes(app, parts);
-    addUserRoutes(app, parts);
-    if (settings.saml === undefined) await addOidcRoutes(app, parts);
-    else await (await import('./saml.ts')).addSamlRoutes(app, parts, settings.saml);
+    addSessionRoutes(app, deps);
+    addSecondFactorRoutes(app, deps);
+    addUserRoutes(app, deps);
+    if (settings.saml === undefined) await addOidcRoutes(app, deps);
+    else await (await import('./saml.ts')).addSamlRoutes(app, deps, settings.saml);
   };
 }
 

@@ -9,10 +9,10 @@ import {hasProvider, type User} from './user.ts';
  * Resolves to the reason why the session must not be renewed, or to undefined. An access token lasts ten minutes, so
  * that is the longest time for which a change of the Unix account or of the configuration goes unnoticed.
  */
-export async function renewalObjection(parts: AuthDeps, user: User, address: string): Promise<string | undefined> {
-  const objection = await pamObjection(parts, user, address);
+export async function renewalObjection(deps: AuthDeps, user: User, address: string): Promise<string | undefined> {
+  const objection = await pamObjection(deps, user, address);
   if (objection !== undefined) return objection;
   // The second factor of a single sign-on is the provider's concern.
-  if (hasProvider(user) || !requiresSecondFactor(parts.context.settings, user.role)) return undefined;
-  return (await parts.secondFactors.read(user.id)) === undefined ? 'the role requires a second factor' : undefined;
+  if (hasProvider(user) || !requiresSecondFactor(deps.context.settings, user.role)) return undefined;
+  return (await deps.secondFactors.read(user.id)) === undefined ? 'the role requires a second factor' : undefined;
 }

@@ -26,16 +26,16 @@ export type Reset =
  * Rejects if the database is down. If only Redis is down, the password is still changed, and existing tokens stay valid
  * until they expire.
  */
-export async function resetPassword(parts: ResetDeps, name: string, password: Secret): Promise<Reset> {
-  const user = await parts.users.byName(name);
+export async function resetPassword(deps: ResetDeps, name: string, password: Secret): Promise<Reset> {
+  const user = await deps.users.byName(name);
   if (user === undefined) return {kind: 'unknown'};
   if (user.disabled) return {kind: 'disabled'};
-  const epoch = await parts.users.setPassword(user.id, await parts.hash(password), true);
+  const epoch = await deps.users.setPassword(user.id, await deps.hash(password), true);
   // This comes second, so that the old password never works without the second factor.
-  await parts.secondFactors.remove(user.id);
+  await deps.secondFactors.remove(user.id);
   try {
-    await parts.sessions.raiseEpoch(user.id, epoch);
-    await parts.attempts.lift(user.name);
+    await deps.sessions.raiseEpoch(user.id, epoch);
+    await deps.attempts.lift(user.name);
     return {kind: 'reset', redis: null};
   } catch (thrown) {
     return {kind: 'reset', redis: toHpchaError(thrown, 'redis')};

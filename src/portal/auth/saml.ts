@@ -16,10 +16,10 @@ import {providerOf, type SamlSettings} from './saml-provider.ts';
 const pending = (id: string): string => `hpcha:web:saml:${id}`;
 
 /** The sign-in page uses the /oidc routes for either kind of provider. */
-export async function addSamlRoutes(app: WebApp, parts: AuthDeps, saml: SamlSettings): Promise<void> {
-  const {settings, redis, now} = parts.context;
+export async function addSamlRoutes(app: WebApp, deps: AuthDeps, saml: SamlSettings): Promise<void> {
+  const {settings, redis, now} = deps.context;
   const home = new URL(settings.origins[0] ?? '').origin;
-  const encryption = await readEncryptionKeys(parts, saml);
+  const encryption = await readEncryptionKeys(deps, saml);
   const ours = {
     issuer: saml.entity_id ?? `${home}/api/auth/saml/metadata`,
     callbackUrl: `${home}/api/auth/saml/callback`,
@@ -70,7 +70,7 @@ export async function addSamlRoutes(app: WebApp, parts: AuthDeps, saml: SamlSett
         .setCookie(cookieNames.saml, `${id}:${to}`, cookieAttributes('saml', attemptSeconds))
         .redirect(url, 302);
     } catch (cause) {
-      return reply.redirect(signInPage(to, reasonOf(parts, request, new WebRefusal('oidc-failed', {}, {cause}))), 302);
+      return reply.redirect(signInPage(to, reasonOf(deps, request, new WebRefusal('oidc-failed', {}, {cause}))), 302);
     }
   });
   // A separate scope, because no other route may accept a form, which any site can submit.
@@ -82,7 +82,7 @@ export async function addSamlRoutes(app: WebApp, parts: AuthDeps, saml: SamlSett
       const [id = '', to] = (request.cookies[cookieNames.saml] ?? '').split(':');
       void reply.clearCookie(cookieNames.saml, cookieAttributes('saml', 0));
       const response = new URLSearchParams(String(request.body)).get('SAMLResponse') ?? '';
-      return signInExternally(parts, request, reply, targetSchema.safeParse({to}).data?.to ?? '/', () =>
+      return signInExternally(deps, request, reply, targetSchema.safeParse({to}).data?.to ?? '/', () =>
         identify(id, response).catch((cause: unknown) => {
           throw new WebRefusal('oidc-failed', {}, {cause});
         }),

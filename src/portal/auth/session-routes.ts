@@ -57,8 +57,8 @@ const loginSchema = credentialsSchema.extend({
 /** The rate limit per address for routes that compute an argon2 hash. Failed attempts are counted separately. */
 export const costly = {rateLimit: {max: 100, timeWindow: 10_000}};
 
-export function addSessionRoutes(app: WebApp, parts: AuthDeps): void {
-  const {context} = parts;
+export function addSessionRoutes(app: WebApp, deps: AuthDeps): void {
+  const {context} = deps;
   const ownOrigin = async (request: FastifyRequest): Promise<void> =>
     checkOrigin(request.headers.origin, context.settings.origins);
   app.post(
@@ -70,26 +70,26 @@ export function addSessionRoutes(app: WebApp, parts: AuthDeps): void {
     },
     async (request, reply) => {
       const {as, ...credentials} = request.body;
-      const {user, hasSecondFactor} = await checkCredentials(parts, {...credentials, address: request.ip});
+      const {user, hasSecondFactor} = await checkCredentials(deps, {...credentials, address: request.ip});
       if (!hasSecondFactor && requiresSecondFactor(context.settings, user.role))
         throw new WebRefusal('second-factor-setup-needed', {role: user.role});
-      logSignIn(parts, user, request, isPamUser(user) ? 'pam' : 'password');
-      return as === 'token' ? tokenFor(parts, user) : beginSession(parts, user, request, reply);
+      logSignIn(deps, user, request, isPamUser(user) ? 'pam' : 'password');
+      return as === 'token' ? tokenFor(deps, user) : beginSession(deps, user, request, reply);
     },
   );
   app.post('/refresh', {onRequest: ownOrigin, schema: {response: {200: sessionSchema}}}, async (request, reply) =>
-    refresh(parts, request, reply),
+    refresh(deps, request, reply),
   );
   app.post('/logout', {onRequest: ownOrigin, schema: {response: {204: z.null()}}}, async (request, reply) =>
-    logout(parts, request, reply),
+    logout(deps, request, reply),
   );
-  addOwnRoutes(app, parts);
+  addOwnRoutes(app, deps);
 }
 
-function addOwnRoutes(app: WebApp, parts: AuthDeps): void {
-  const {gate} = parts.context;
+function addOwnRoutes(app: WebApp, deps: AuthDeps): void {
+  const {gate} = deps.context;
   app.get('/me', {onRequest: gate.requireAnyUser, schema: {response: {200: shownUserSchema}}}, async (request) =>
-    shownUser(await ownUser(parts, request)),
+    shownUser(await ownUser(deps, request)),
   );
   app.post(
     '/password',
@@ -103,27 +103,27 @@ function addOwnRoutes(app: WebApp, parts: AuthDeps): void {
       const {claims} = callerOf(request);
       // The current password is required, because the browser may have been left unattended.
       const given = {name: claims.name, password: current, address: request.ip};
-      const user = await asConfirmation(checkPassword(parts, given));
+      const user = await asConfirmation(checkPassword(deps, given));
       // A password of the portal would keep working after the Unix account is disabled.
       if (isPamUser(user)) throw new WebRefusal('pam-password');
       checkNewPassword(next, {name: user.name, old: current});
-      const hash = await parts.passwords.hash(next);
-      const epoch = await parts.users.setPassword(user.id, hash, false);
-      await inRedis(() => parts.sessions.raiseEpoch(user.id, epoch));
-      await inRedis(() => parts.sessions.end(claims.sid));
-      parts.context.log('info', 'password-changed', {user: user.name, from: request.ip});
-      return beginSession(parts, {...user, epoch, mustChange: false}, request, reply);
+      const hash = await deps.passwords.hash(next);
+      const epoch = await deps.users.setPassword(user.id, hash, false);
+      await inRedis(() => deps.sessions.raiseEpoch(user.id, epoch));
+      await inRedis(() => deps.sessions.end(claims.sid));
+      deps.context.log('info', 'password-changed', {user: user.name, from: request.ip});
+      return beginSession(deps, {...user, epoch, mustChange: false}, request, reply);
     },
   );
 }
 
-async function refresh(parts: AuthDeps, request: FastifyRequest, reply: FastifyReply) {
-  const token = refreshTokenIn(parts.refresh, request);
+async function refresh(deps: AuthDeps, request: FastifyRequest, reply: FastifyReply) {
+  const token = refreshTokenIn(deps.refresh, request);
   if (token === undefined) throw new WebRefusal('refresh-invalid');
   checkPageAccount(request, token.userId);
   checkCsrf(request, token.sid);
   try {
-    return await continueSession(parts, token, request, reply);
+    return await continueSession(deps, token, request, reply);
   } catch (error) {
     // Clear cookies that can never work again, but keep them if Redis is only down.
     if (error instanceof WebRefusal && error.status === 401) clearCookies(reply);
@@ -132,33 +132,33 @@ async function refresh(parts: AuthDeps, request: FastifyRequest, reply: FastifyR
 }
 
 /** Works with whatever is left of the session, so that a user with an expired access token can still sign out. */
-async function logout(parts: AuthDeps, request: FastifyRequest, reply: FastifyReply) {
-  const tokens = allRefreshTokens(parts.refresh, request);
+async function logout(deps: AuthDeps, request: FastifyRequest, reply: FastifyReply) {
+  const tokens = allRefreshTokens(deps.refresh, request);
   if (tokens.length > 0) {
     const own = tokens.filter(({userId}) => isPageAccount(request, userId));
     if (own.length === 0) throw new WebRefusal('account-changed');
     // An `Origin` was already checked and proves enough, so a page that has lost its CSRF token can still sign out.
     if (request.headers.origin === undefined) for (const {sid} of own) checkCsrf(request, sid);
-    await endSessions(parts, own);
+    await endSessions(deps, own);
   } else if (request.headers.authorization !== undefined) {
-    await parts.context.gate.requireAnyUser(request);
+    await deps.context.gate.requireAnyUser(request);
     const {sid} = callerOf(request).claims;
-    await inRedis(() => parts.sessions.end(sid));
+    await inRedis(() => deps.sessions.end(sid));
   }
   clearCookies(reply);
   return reply.status(204).send();
 }
 
-async function ownUser(parts: AuthDeps, request: FastifyRequest): Promise<User> {
+async function ownUser(deps: AuthDeps, request: FastifyRequest): Promise<User> {
   const {sub} = callerOf(request).claims;
   // Another node may have added the user a moment ago, so the second query waits for replication.
-  const user = (await parts.users.shownById(sub)) ?? (await parts.users.byId(sub));
+  const user = (await deps.users.shownById(sub)) ?? (await deps.users.byId(sub));
   if (user === undefined) throw new WebRefusal('session-ended');
   return user;
 }
 
-async function tokenFor(parts: AuthDeps, user: User) {
-  const {token, expiresAt} = await parts.sign(claimsOf(user, newSid()));
+async function tokenFor(deps: AuthDeps, user: User) {
+  const {token, expiresAt} = await deps.sign(claimsOf(user, newSid()));
   return {token, expiresAt: new Date(expiresAt).toISOString(), user: shownUser(user)};
 }
 
@@ -169,14 +169,14 @@ function nameOf(text: string): string {
 
 /** Logs a sign-in and records its time. A failure to record the time does not prevent the sign-in. */
 export function logSignIn(
-  parts: AuthDeps,
+  deps: AuthDeps,
   user: User,
   request: FastifyRequest,
   by: 'password' | 'pam' | 'oidc' | 'saml',
 ): void {
-  const {log, now} = parts.context;
+  const {log, now} = deps.context;
   log('info', 'signed-in', {user: user.name, from: request.ip, by});
-  parts.users
+  deps.users
     .signedIn(user.id, now())
     .catch((error: unknown) => log('warning', 'sign-in-not-noted', errorFields(error)));
 }

@@ -72,7 +72,7 @@ export function sqlUserStore(galera: GaleraPool): UserStore {
         await sql.execute('UPDATE users SET epoch = epoch + 1 WHERE id = ?', [id]);
         return epochOf(sql, id);
       }),
-    bindOutside: (id, subject) =>
+    linkExternalSubject: (id, subject) =>
       transaction(async (sql) => {
         await unlessTaken(
           sql.execute(

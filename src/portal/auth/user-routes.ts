@@ -29,8 +29,8 @@ const addedUserSchema = newUserSchema.extend({outside: z.boolean().default(false
 /** The password appears only in this response, and must be changed at the first sign-in. */
 const createdSchema = z.object({user: shownUserSchema, oneTimePassword: z.string().nullable()});
 
-export function addUserRoutes(app: WebApp, parts: AuthDeps): void {
-  const onRequest = parts.context.gate.requireRole('admin');
+export function addUserRoutes(app: WebApp, deps: AuthDeps): void {
+  const onRequest = deps.context.gate.requireRole('admin');
   app.get(
     '/users',
     {
@@ -42,7 +42,7 @@ export function addUserRoutes(app: WebApp, parts: AuthDeps): void {
     },
     async (request) => {
       const {after, query, limit} = request.query;
-      const found = await parts.users.list({after, query, limit: limit + 1});
+      const found = await deps.users.list({after, query, limit: limit + 1});
       const users = found.slice(0, limit);
       return {users: users.map(shownUser), next: found.length > limit ? (users.at(-1)?.name ?? null) : null};
     },
@@ -51,108 +51,108 @@ export function addUserRoutes(app: WebApp, parts: AuthDeps): void {
     '/users',
     {onRequest, schema: {body: addedUserSchema, response: {201: createdSchema}}},
     async (request, reply) => {
-      await checkAccount(parts, request.body.unix);
+      await checkAccount(deps, request.body.unix);
       const {outside, ...wanted} = request.body;
       const password = outside ? undefined : makeOneTimePassword();
-      const hash = password === undefined ? null : await parts.passwords.hash(password);
-      const id = await parts.users.add(wanted, hash, password !== undefined);
-      const user = await existing(parts, id);
-      audit(parts, request, 'user-added', user, {role: user.role, unix: user.unix});
+      const hash = password === undefined ? null : await deps.passwords.hash(password);
+      const id = await deps.users.add(wanted, hash, password !== undefined);
+      const user = await existing(deps, id);
+      audit(deps, request, 'user-added', user, {role: user.role, unix: user.unix});
       return reply.status(201).send({user: shownUser(user), oneTimePassword: password?.reveal() ?? null});
     },
   );
   app.get('/users/:id', {onRequest, schema: {params: idSchema, response: {200: shownUserSchema}}}, async (request) =>
-    shownUser(await existing(parts, request.params.id)),
+    shownUser(await existing(deps, request.params.id)),
   );
-  addChangeRoutes(app, parts);
-  addSignInRoutes(app, parts);
+  addChangeRoutes(app, deps);
+  addSignInRoutes(app, deps);
 }
 
-function addChangeRoutes(app: WebApp, parts: AuthDeps): void {
-  const onRequest = parts.context.gate.requireRole('admin');
+function addChangeRoutes(app: WebApp, deps: AuthDeps): void {
+  const onRequest = deps.context.gate.requireRole('admin');
   const params = idSchema;
   app.patch(
     '/users/:id',
     {onRequest, schema: {params, body: userChangeSchema, response: {200: shownUserSchema}}},
     async (request) => {
-      await checkAccount(parts, request.body.unix ?? null);
-      const user = await parts.users.change(request.params.id, request.body);
+      await checkAccount(deps, request.body.unix ?? null);
+      const user = await deps.users.change(request.params.id, request.body);
       if (user === undefined) throw new WebRefusal('user-unknown');
-      await inRedis(() => parts.sessions.raiseEpoch(user.id, user.epoch));
-      audit(parts, request, 'user-changed', user, request.body);
+      await inRedis(() => deps.sessions.raiseEpoch(user.id, user.epoch));
+      audit(deps, request, 'user-changed', user, request.body);
       return shownUser(user);
     },
   );
   app.delete('/users/:id', {onRequest, schema: {params, response: {204: z.null()}}}, async (request, reply) => {
-    const user = await parts.users.remove(request.params.id);
+    const user = await deps.users.remove(request.params.id);
     if (user === undefined) throw new WebRefusal('user-unknown');
-    await inRedis(() => parts.sessions.raiseEpoch(user.id, user.epoch + 1));
-    audit(parts, request, 'user-removed', user);
-    await parts.secondFactors.remove(user.id);
+    await inRedis(() => deps.sessions.raiseEpoch(user.id, user.epoch + 1));
+    audit(deps, request, 'user-removed', user);
+    await deps.secondFactors.remove(user.id);
     return reply.status(204).send();
   });
 }
 
-function addSignInRoutes(app: WebApp, parts: AuthDeps): void {
-  const onRequest = parts.context.gate.requireRole('admin');
+function addSignInRoutes(app: WebApp, deps: AuthDeps): void {
+  const onRequest = deps.context.gate.requireRole('admin');
   const params = idSchema;
   app.post('/users/:id/password', {onRequest, schema: {params, response: {200: createdSchema}}}, async (request) => {
-    const before = await existing(parts, request.params.id);
+    const before = await existing(deps, request.params.id);
     const {id} = before;
-    const {oidc, saml, pam} = parts.context.settings;
+    const {oidc, saml, pam} = deps.context.settings;
     // A password would keep working after the provider has withdrawn the person's access.
     if (hasProvider(before) && (oidc !== null || saml !== undefined)) throw new WebRefusal('password-not-allowed');
     if (isPamUser(before) && pam !== undefined) throw new WebRefusal('pam-password');
     const password = makeOneTimePassword();
-    const epoch = await parts.users.setPassword(id, await parts.passwords.hash(password), true);
-    await inRedis(() => parts.sessions.raiseEpoch(id, epoch));
-    const user = await existing(parts, id);
-    audit(parts, request, 'password-reset', user);
+    const epoch = await deps.users.setPassword(id, await deps.passwords.hash(password), true);
+    await inRedis(() => deps.sessions.raiseEpoch(id, epoch));
+    const user = await existing(deps, id);
+    audit(deps, request, 'password-reset', user);
     return {user: shownUser(user), oneTimePassword: password.reveal()};
   });
   app.post('/users/:id/sign-out', {onRequest, schema: {params, response: {204: z.null()}}}, async (request, reply) => {
-    const user = await existing(parts, request.params.id);
-    const epoch = await parts.users.signOut(user.id);
-    await inRedis(() => parts.sessions.raiseEpoch(user.id, epoch));
-    audit(parts, request, 'user-signed-out', user);
+    const user = await existing(deps, request.params.id);
+    const epoch = await deps.users.signOut(user.id);
+    await inRedis(() => deps.sessions.raiseEpoch(user.id, epoch));
+    audit(deps, request, 'user-signed-out', user);
     return reply.status(204).send();
   });
   app.post('/users/:id/unlock', {onRequest, schema: {params, response: {204: z.null()}}}, async (request, reply) => {
-    const user = await existing(parts, request.params.id);
-    await inRedis(() => parts.attempts.lift(user.name));
-    await parts.secondFactors.update(user.id, async (factor) => ({next: {...factor, failures: 0}}));
-    audit(parts, request, 'user-unlocked', user);
+    const user = await existing(deps, request.params.id);
+    await inRedis(() => deps.attempts.lift(user.name));
+    await deps.secondFactors.update(user.id, async (factor) => ({next: {...factor, failures: 0}}));
+    audit(deps, request, 'user-unlocked', user);
     return reply.status(204).send();
   });
   app.post(
     '/users/:id/reset-second-factor',
     {onRequest, schema: {params, response: {204: z.null()}}},
     async (request, reply) => {
-      const user = await existing(parts, request.params.id);
-      await parts.secondFactors.remove(user.id);
-      audit(parts, request, 'second-factor-reset', user);
+      const user = await existing(deps, request.params.id);
+      await deps.secondFactors.remove(user.id);
+      audit(deps, request, 'second-factor-reset', user);
       // The lost device may still have a session.
-      const epoch = await parts.users.signOut(user.id);
-      await inRedis(() => parts.sessions.raiseEpoch(user.id, epoch));
+      const epoch = await deps.users.signOut(user.id);
+      await inRedis(() => deps.sessions.raiseEpoch(user.id, epoch));
       return reply.status(204).send();
     },
   );
 }
 
-async function existing(parts: AuthDeps, id: string): Promise<User> {
-  const user = await parts.users.byId(id);
+async function existing(deps: AuthDeps, id: string): Promise<User> {
+  const user = await deps.users.byId(id);
   if (user === undefined) throw new WebRefusal('user-unknown');
   return user;
 }
 
-async function checkAccount(parts: AuthDeps, account: string | null): Promise<void> {
+async function checkAccount(deps: AuthDeps, account: string | null): Promise<void> {
   if (account === null) return;
-  const why = await parts.accounts(account);
+  const why = await deps.accounts(account);
   if (why !== undefined) throw new WebRefusal('unix-account-unfit', {account, why});
 }
 
 /** Logs an administrator's change in this controller's systemd journal. */
-function audit(parts: AuthDeps, request: FastifyRequest, event: string, user: User, more: object = {}): void {
+function audit(deps: AuthDeps, request: FastifyRequest, event: string, user: User, more: object = {}): void {
   const by = callerOf(request).claims.name;
-  parts.context.log('info', event, {...more, user: user.name, by, from: request.ip});
+  deps.context.log('info', event, {...more, user: user.name, by, from: request.ip});
 }

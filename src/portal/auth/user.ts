@@ -131,7 +131,7 @@ export type UserStore = {
   readonly rehash: (id: string, from: string, to: string) => Promise<void>;
   readonly signOut: (id: string) => Promise<number>;
   /** Does nothing if the user is already linked or has a password. */
-  readonly bindOutside: (id: string, subject: string) => Promise<void>;
+  readonly linkExternalSubject: (id: string, subject: string) => Promise<void>;
   readonly signedIn: (id: string, at: number) => Promise<void>;
   readonly ping: () => Promise<void>;
 };

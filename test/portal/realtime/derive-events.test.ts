@@ -34,7 +34,7 @@ const wordsOf = (told: readonly Reported[]): readonly string[] =>
   told.flatMap(({event}) => (event?.kind === 'job' ? [`${event.job} ${event.was ?? '-'}→${event.state}`] : []));
 
 describe('job events', () => {
-  it('tell each change of state once, also across two controllers that take turns', () => {
+  it('report each change of state once, also if two controllers take turns', () => {
     const first = jobEvents(parseJobs(squeue(['7', 'PENDING', 'kim', 'train'])), new Map(), 1);
     expect(wordsOf(first)).toEqual(['7 -→PENDING']);
     const known = afterwards(new Map(), first);
@@ -45,11 +45,11 @@ describe('job events', () => {
     expect(wordsOf(ended)).toEqual(['7 RUNNING→COMPLETED']);
   });
 
-  it('tell a job that came and ended between two looks', () => {
+  it('report a job that started and finished between two queries', () => {
     expect(wordsOf(jobEvents(parseJobs(squeue(['8', 'FAILED', 'lee', 'x|y'])), new Map(), 1))).toEqual(['8 -→FAILED']);
   });
 
-  it('forget an ended job in silence, and say of a running one that is not listed any more that it is gone', () => {
+  it('report a running job that has left the queue, but not a finished one', () => {
     const told = jobEvents(
       [],
       new Map([
@@ -65,7 +65,7 @@ describe('job events', () => {
     ]);
   });
 
-  it('do not take the common line of an array for an ended job', () => {
+  it('do not report the summary row of an array as a finished job', () => {
     const known = new Map([['job 12_[3-9]', 'PENDING|kim|a']]);
     const told = jobEvents(
       parseJobs(squeue(['12_[4-9]', 'PENDING', 'kim', 'a'], ['12_3', 'RUNNING', 'kim', 'a'])),
@@ -75,7 +75,7 @@ describe('job events', () => {
     expect(wordsOf(told)).toEqual(['12_[4-9] -→PENDING', '12_3 -→RUNNING']);
   });
 
-  it('tell once of an array that waits, however its line changes as tasks leave it', () => {
+  it('report a pending array once, although its row changes as tasks start', () => {
     const first = jobEvents(parseJobs(squeue(['12_[3-9%2]', 'PENDING', 'kim', 'a'])), new Map(), 1);
     expect(wordsOf(first)).toEqual(['12_[3-9%2] -→PENDING']);
     const known = afterwards(new Map(), first);
@@ -83,7 +83,7 @@ describe('job events', () => {
     expect(wordsOf(jobEvents([], known, 3))).toEqual([]);
   });
 
-  it('of a queue too long to be told whole are those of jobs that begin and end, and none that waits is gone', () => {
+  it('report no pending job as finished if the queue is truncated', () => {
     const known = new Map([
       ['job 7', 'PENDING|kim|a'],
       ['job 8', 'RUNNING|kim|b'],
@@ -95,7 +95,7 @@ describe('job events', () => {
     expect([...afterwards(known, told).keys()]).toEqual(['job 7', 'job 9']);
   });
 
-  it('are told of every form of id that squeue prints', () => {
+  it('accept every form of job ID that squeue prints', () => {
     const ids = [
       '41',
       '42_7',
@@ -110,7 +110,7 @@ describe('job events', () => {
     expect(seen.map(({job}) => job)).toEqual(ids);
   });
 
-  it('are not forged by a name of several lines, and go on for everybody else', () => {
+  it('cannot be forged or blocked by a job name of several lines', () => {
     const names = ['a\nb', 'x\n8|FAILED|kim|y', '\n8|FAILED|kim|yyyyyyyyyyy', '\n\n\n', '훈련\n학습 작업 이름'];
     const seen = parseJobs(squeue(...names.map((name, n) => [`${n + 1}`, 'OUT_OF_MEMORY', 'mallory', name] as const)));
     expect(seen.map(({job, state, user}) => `${job} ${state} ${user}`)).toEqual(
@@ -119,7 +119,7 @@ describe('job events', () => {
     expect(seen.map(({name}) => name).slice(0, 2)).toEqual(['a b', 'x 8|FAILED|kim|y']);
   });
 
-  it('are not made from an answer that is not understood', () => {
+  it('are not derived from output that cannot be parsed', () => {
     expect(() => parseJobs('slurm_load_jobs error: Unable to contact slurm controller\n')).toThrow(TypeError);
   });
 });
@@ -132,7 +132,7 @@ describe('alerts', () => {
     params: {state: 'failed'},
   });
 
-  it('are raised, changed and ended, and info is none', () => {
+  it('are raised, changed and resolved, but not for the level info', () => {
     const raised = alertEvents([finding('warning')], new Map(), 1);
     expect(raised[0]?.event).toMatchObject({kind: 'alert', code: 'GaleraNodeDown', level: 'warning', was: null});
     const known = afterwards(new Map(), raised);
@@ -150,7 +150,7 @@ describe('alerts', () => {
 describe('run events', () => {
   const run = (state: string) => ({runId: 'ab12', action: 'stop', title: 'stop', operator: 'kim@web', state});
 
-  it('tell a run from lock to audit, and nothing twice', () => {
+  it('report each stage of a run once, from the lock to the audit log', () => {
     const begun = runEvents([run('running')], new Map(), 1, false);
     expect(begun.map(({event}) => event)).toMatchObject([{kind: 'run', state: 'running'}]);
     const known = afterwards(new Map(), begun);
@@ -159,12 +159,12 @@ describe('run events', () => {
     expect(runEvents([run('done')], afterwards(known, ended), 3, false)).toEqual([]);
   });
 
-  it('keep history that nobody watched to themselves', () => {
+  it('do not report runs that finished before the first query', () => {
     const told = runEvents([run('done')], new Map(), 1, true);
     expect(told).toEqual([{event: null, subject: 'run ab12', known: 'done'}]);
   });
 
-  it('say unknown of a run that let go of the lock and left no line', () => {
+  it('report an unknown result if a run releases the lock without an audit entry', () => {
     const told = runEvents(
       [],
       new Map([

@@ -166,7 +166,7 @@ export function memoryUsers(first: readonly User[]): UserStore & {readonly all: 
       all.set(id, {...user, epoch: user.epoch + 1});
       return user.epoch + 1;
     },
-    bindOutside: async (id, oidcSubject) => {
+    linkExternalSubject: async (id, oidcSubject) => {
       const user = find(id);
       if (user.oidcSubject === null && user.passwordHash === null) put({...user, oidcSubject});
     },

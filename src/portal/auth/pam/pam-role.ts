@@ -27,9 +27,9 @@ export async function pamRole({pam, context}: AuthDeps, request: PamRequest): Pr
 }
 
 /** Resolves to the reason why a PAM user may no longer act in the stored role, or to undefined. */
-export async function pamObjection(parts: AuthDeps, user: User, address: string): Promise<string | undefined> {
+export async function pamObjection(deps: AuthDeps, user: User, address: string): Promise<string | undefined> {
   if (!isPamUser(user)) return undefined;
-  const decision = await pamRole(parts, {name: user.name, address});
+  const decision = await pamRole(deps, {name: user.name, address});
   if ('why' in decision) return decision.why;
   return decision.role === user.role ? undefined : `its groups now give the role ${decision.role}`;
 }

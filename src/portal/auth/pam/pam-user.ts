@@ -7,8 +7,8 @@ import {changeRole, succeeds} from '../provider-user.ts';
 import {isPamUser, pamSubject, type User} from '../user.ts';
 
 /** `known` is the PAM user of that name, if there is one. */
-export async function pamUser(parts: AuthDeps, name: string, role: Role, known: User | undefined): Promise<User> {
-  const changed = await changeRole(parts, known ?? (await addUser(parts, name, role)), role);
+export async function pamUser(deps: AuthDeps, name: string, role: Role, known: User | undefined): Promise<User> {
+  const changed = await changeRole(deps, known ?? (await addUser(deps, name, role)), role);
   // The stored role would grant more than the groups do.
   if (changed === 'last-admin') throw new WebRefusal('last-admin');
   return changed;

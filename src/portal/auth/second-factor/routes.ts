@@ -37,31 +37,31 @@ const statusSchema = z.object({
   recoveryCodesLeft: z.int(),
 });
 
-export function addSecondFactorRoutes(app: WebApp, parts: AuthDeps): void {
+export function addSecondFactorRoutes(app: WebApp, deps: AuthDeps): void {
   const onRequest = async (request: FastifyRequest): Promise<void> =>
-    checkOrigin(request.headers.origin, parts.context.settings.origins);
+    checkOrigin(request.headers.origin, deps.context.settings.origins);
   app.post(
     '/second-factor/start',
     {onRequest, config: costly, schema: {body: credentialsSchema, response: {200: setupSchema}}},
     async (request) => {
-      const {user} = await asConfirmation(checkCredentials(parts, {...request.body, address: request.ip}));
-      return startSetup(parts, user);
+      const {user} = await asConfirmation(checkCredentials(deps, {...request.body, address: request.ip}));
+      return startSetup(deps, user);
     },
   );
   app.post(
     '/second-factor/confirm',
     {onRequest, config: costly, schema: {body: confirmationSchema, response: {200: sessionSchema}}},
-    async (request, reply) => confirmSetup(parts, request.body, request, reply),
+    async (request, reply) => confirmSetup(deps, request.body, request, reply),
   );
-  addSessionHolderRoutes(app, parts);
+  addSessionHolderRoutes(app, deps);
 }
 
-function addSessionHolderRoutes(app: WebApp, parts: AuthDeps): void {
-  const {gate, settings, log} = parts.context;
+function addSessionHolderRoutes(app: WebApp, deps: AuthDeps): void {
+  const {gate, settings, log} = deps.context;
   app.get('/second-factor', {onRequest: gate.requireUser, schema: {response: {200: statusSchema}}}, async (request) => {
-    const user = await parts.users.byId(callerOf(request).claims.sub);
+    const user = await deps.users.byId(callerOf(request).claims.sub);
     if (user === undefined) throw new WebRefusal('session-ended');
-    const factor = await parts.secondFactors.read(user.id);
+    const factor = await deps.secondFactors.read(user.id);
     return {
       available: user.passwordHash !== null || isPamUser(user),
       enabled: factor !== undefined,
@@ -79,8 +79,8 @@ function addSessionHolderRoutes(app: WebApp, parts: AuthDeps): void {
     async (request, reply) => {
       const {name, role} = callerOf(request).claims;
       if (requiresSecondFactor(settings, role)) throw new WebRefusal('second-factor-mandatory', {role});
-      const {user} = await asConfirmation(checkCredentials(parts, {...request.body, name, address: request.ip}));
-      await parts.secondFactors.remove(user.id);
+      const {user} = await asConfirmation(checkCredentials(deps, {...request.body, name, address: request.ip}));
+      await deps.secondFactors.remove(user.id);
       log('info', 'second-factor-removed', {user: user.name, from: request.ip});
       return reply.status(204).send();
     },
@@ -101,27 +101,26 @@ async function startSetup({context}: AuthDeps, {id: userId, epoch, name}: User) 
 
 /** Revokes the user's other sessions, which were started without this factor. */
 async function confirmSetup(
-  parts: AuthDeps,
+  deps: AuthDeps,
   given: {readonly ticket: string; readonly code: Secret},
   request: FastifyRequest,
   reply: FastifyReply,
 ) {
-  const {context} = parts;
+  const {context} = deps;
   const ticket = await decryptTicket(context, given.ticket);
-  const before = ticket === undefined ? undefined : await parts.users.byId(ticket.userId);
+  const before = ticket === undefined ? undefined : await deps.users.byId(ticket.userId);
   // A new password, a change of role and disabling the user all increment the epoch, and so void the ticket.
   if (ticket === undefined || before?.epoch !== ticket.epoch) throw new WebRefusal('second-factor-setup-expired');
   const lastStep = totpStep(ticket.key, given.code, context.now());
   if (lastStep === undefined) throw new WebRefusal('second-factor-wrong');
-  if ((await pamObjection(parts, before, request.ip)) !== undefined)
-    throw new WebRefusal('second-factor-setup-expired');
+  if ((await pamObjection(deps, before, request.ip)) !== undefined) throw new WebRefusal('second-factor-setup-expired');
   const encryptedKey = await encryptKey(context, before.id, ticket.key);
   const factor = {encryptedKey, lastStep, recoveryHashes: ticket.recoveryHashes, failures: 0};
-  if (!(await parts.secondFactors.enrol(before.id, ticket.epoch, factor)))
+  if (!(await deps.secondFactors.enrol(before.id, ticket.epoch, factor)))
     throw new WebRefusal('second-factor-setup-expired');
   const user = {...before, epoch: ticket.epoch + 1};
   context.log('info', 'second-factor-set', {user: user.name, from: request.ip});
-  await inRedis(() => parts.sessions.raiseEpoch(user.id, user.epoch));
-  logSignIn(parts, user, request, isPamUser(user) ? 'pam' : 'password');
-  return beginSession(parts, user, request, reply);
+  await inRedis(() => deps.sessions.raiseEpoch(user.id, user.epoch));
+  logSignIn(deps, user, request, isPamUser(user) ? 'pam' : 'password');
+  return beginSession(deps, user, request, reply);
 }

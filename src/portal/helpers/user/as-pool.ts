@@ -4,8 +4,8 @@
 import {connect} from 'node:net';
 import {availableParallelism} from 'node:os';
 import {WebRefusal} from '../../app/web-refusal.ts';
+import {BusyConnections} from './busy-connections.ts';
 import {listensAt} from './socket-listening.ts';
-import {SoonFree} from './soon-free.ts';
 import {Turns} from './turns.ts';
 import {Wire} from './wire.ts';
 
@@ -41,7 +41,7 @@ export type PoolOptions = {
   readonly now: () => number;
 };
 
-type Line = {
+type Connection = {
   readonly wire: Wire;
   readonly unix: string;
   readonly madeAt: number;
@@ -73,8 +73,8 @@ function hasCapacity({unix, transfers}: User, inUse: readonly User[]): boolean {
 
 export class AsPool {
   readonly #options: PoolOptions;
-  readonly #idle = new Map<string, Line[]>();
-  readonly #soonFree = new SoonFree<Line>();
+  readonly #idle = new Map<string, Connection[]>();
+  readonly #busy = new BusyConnections<Connection>();
   readonly #places = new Turns<User>({canStart: hasCapacity, maxWaiting, waitMs, busy});
   readonly #starts = new Turns<string>({
     canStart: (_unix, going) => going.length < maxStarting,
@@ -96,9 +96,9 @@ export class AsPool {
   async lease(unix: string, signal: AbortSignal, transfers = false): Promise<Lease> {
     const leave = await this.#places.take({unix, transfers}, signal);
     const idle = this.#takeIdle(unix);
-    const soon = idle === undefined ? this.#soonFree.wait(unix) : undefined;
+    const soon = idle === undefined ? this.#busy.wait(unix) : undefined;
     const free = soon === undefined ? idle : await soon;
-    const letGo = transfers ? (): void => undefined : this.#soonFree.hold(unix);
+    const letGo = transfers ? (): void => undefined : this.#busy.hold(unix);
     const end = (): void => {
       letGo();
       leave();
@@ -119,66 +119,67 @@ export class AsPool {
 
   close(): void {
     this.#closed = true;
-    this.#soonFree.close();
-    for (const lines of this.#idle.values()) for (const line of lines) this.#end(line);
+    this.#busy.close();
+    for (const connections of this.#idle.values()) for (const connection of connections) this.#end(connection);
     this.#idle.clear();
   }
 
   /** `end` releases the user's slot. */
-  #leaseOf(line: Line, end: () => void): Lease {
+  #leaseOf(connection: Connection, end: () => void): Lease {
     let held = true;
     const settle = (act: () => void): void => {
       if (!held) return;
       held = false;
-      line.started();
+      connection.started();
       // Return the connection first, so that the request that gets the slot finds it.
       act();
       end();
     };
     return {
-      wire: line.wire,
-      answered: line.started,
-      giveBack: () => settle(() => this.#keep(line)),
-      drop: () => settle(() => this.#end(line)),
+      wire: connection.wire,
+      answered: connection.started,
+      giveBack: () => settle(() => this.#keep(connection)),
+      drop: () => settle(() => this.#end(connection)),
     };
   }
 
-  #takeIdle(unix: string): Line | undefined {
-    const lines = this.#idle.get(unix) ?? [];
-    for (let line = lines.pop(); line !== undefined; line = lines.pop()) {
-      clearTimeout(line.idleTimer);
-      if (!line.wire.over && this.#options.now() - line.madeAt < maxAgeMs) return line;
-      this.#end(line);
+  #takeIdle(unix: string): Connection | undefined {
+    const connections = this.#idle.get(unix) ?? [];
+    for (let connection = connections.pop(); connection !== undefined; connection = connections.pop()) {
+      clearTimeout(connection.idleTimer);
+      if (!connection.wire.over && this.#options.now() - connection.madeAt < maxAgeMs) return connection;
+      this.#end(connection);
     }
     return undefined;
   }
 
-  #keep(line: Line): void {
-    if (this.#closed || line.wire.over || this.#options.now() - line.madeAt >= maxAgeMs) {
-      this.#end(line);
+  #keep(connection: Connection): void {
+    if (this.#closed || connection.wire.over || this.#options.now() - connection.madeAt >= maxAgeMs) {
+      this.#end(connection);
       return;
     }
-    if (this.#soonFree.offer(line.unix, line)) return;
-    const lines = this.#idle.get(line.unix) ?? [];
-    lines.push(line);
-    this.#idle.set(line.unix, lines);
-    line.idleTimer = setTimeout(() => {
-      const at = lines.indexOf(line);
-      if (at >= 0) lines.splice(at, 1);
-      if (lines.length === 0 && this.#idle.get(line.unix) === lines) this.#idle.delete(line.unix);
-      this.#end(line);
+    if (this.#busy.offer(connection.unix, connection)) return;
+    const connections = this.#idle.get(connection.unix) ?? [];
+    connections.push(connection);
+    this.#idle.set(connection.unix, connections);
+    connection.idleTimer = setTimeout(() => {
+      const at = connections.indexOf(connection);
+      if (at >= 0) connections.splice(at, 1);
+      if (connections.length === 0 && this.#idle.get(connection.unix) === connections)
+        this.#idle.delete(connection.unix);
+      this.#end(connection);
     }, keepIdleMs);
-    line.idleTimer.unref();
+    connection.idleTimer.unref();
   }
 
-  #end(line: Line): void {
-    clearTimeout(line.idleTimer);
-    line.wire.destroy();
+  #end(connection: Connection): void {
+    clearTimeout(connection.idleTimer);
+    connection.wire.destroy();
     this.#total -= 1;
   }
 
   /** Opens a connection when a start slot is free, or reuses one of the user's that has become idle in the meantime. */
-  async #start(unix: string, signal: AbortSignal): Promise<Line> {
+  async #start(unix: string, signal: AbortSignal): Promise<Connection> {
     const end = await this.#starts.take(unix, signal);
     const timer = setTimeout(end, maxStartMs);
     const started = (): void => {
@@ -203,11 +204,11 @@ export class AsPool {
 
   /** Closes an idle connection to make room for an active user. */
   #endOldestIdle(): void {
-    for (const [unix, lines] of this.#idle) {
-      const line = lines.shift();
-      if (lines.length === 0) this.#idle.delete(unix);
-      if (line === undefined) continue;
-      this.#end(line);
+    for (const [unix, connections] of this.#idle) {
+      const connection = connections.shift();
+      if (connections.length === 0) this.#idle.delete(unix);
+      if (connection === undefined) continue;
+      this.#end(connection);
       return;
     }
   }

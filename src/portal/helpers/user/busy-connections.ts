@@ -8,12 +8,12 @@
  */
 const soonMs = 1500;
 
-type Waiting<Line> = {readonly unix: string; readonly take: (line: Line | undefined) => void};
+type Waiting<Connection> = {readonly unix: string; readonly take: (connection: Connection | undefined) => void};
 
 /** Tracks since when each user's connections have been in use, and which requests are waiting for one. */
-export class SoonFree<Line> {
+export class BusyConnections<Connection> {
   readonly #heldSince = new Map<string, Set<{readonly at: number}>>();
-  readonly #waiting: Waiting<Line>[] = [];
+  readonly #waiting: Waiting<Connection>[] = [];
 
   /** Marks a connection of that user as in use or being opened, until the returned function is called. */
   hold(unix: string): () => void {
@@ -29,16 +29,16 @@ export class SoonFree<Line> {
   /**
    * Resolves to a connection that is released soon, or to undefined on timeout. Returns no promise if none is expected.
    */
-  wait(unix: string): Promise<Line | undefined> | undefined {
+  wait(unix: string): Promise<Connection | undefined> | undefined {
     const now = performance.now();
     const isSoon = [...(this.#heldSince.get(unix) ?? [])].some(({at}) => now - at < soonMs);
     if (!isSoon) return undefined;
     return new Promise((resolve) => {
-      const take = (line: Line | undefined): void => {
+      const take = (connection: Connection | undefined): void => {
         clearTimeout(timer);
         const at = this.#waiting.indexOf(waiting);
         if (at >= 0) this.#waiting.splice(at, 1);
-        resolve(line);
+        resolve(connection);
       };
       const waiting = {unix, take};
       const timer = setTimeout(() => take(undefined), soonMs);
@@ -47,9 +47,9 @@ export class SoonFree<Line> {
   }
 
   /** Returns true if a waiting request of that user took the connection. */
-  offer(unix: string, line: Line): boolean {
+  offer(unix: string, connection: Connection): boolean {
     const first = this.#waiting.find((one) => one.unix === unix);
-    first?.take(line);
+    first?.take(connection);
     return first !== undefined;
   }
 

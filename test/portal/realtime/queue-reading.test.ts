@@ -26,13 +26,13 @@ beforeEach(() => {
   asked = [];
 });
 
-it('is asked for whole while it fits', async () => {
+it('is read completely if it fits', async () => {
   const look = watchJobs(reader, {} as never, () => now);
   expect(await look(AbortSignal.timeout(1000))).toMatchObject({hasWaiting: true, jobs: {length: 6}});
   expect(asked).toEqual(['slurm-jobs']);
 });
 
-it('is asked for without what waits while it is too long, and tried again later', async () => {
+it('is read without pending jobs while it is too long, and completely again later', async () => {
   const look = watchJobs(reader, {} as never, () => now);
   longest = 60;
   const ask = () => look(AbortSignal.timeout(1000));
@@ -48,7 +48,7 @@ it('is asked for without what waits while it is too long, and tried again later'
   expect((await ask()).hasWaiting).toBe(true);
 });
 
-it('is not told of where even that is cut', async () => {
+it('gives no events if the running jobs alone are truncated', async () => {
   longest = 20;
   await expect(watchJobs(reader, {} as never, () => now)(AbortSignal.timeout(1000))).rejects.toMatchObject({
     code: 'parse',
