@@ -55,7 +55,7 @@ it('gives the encryption key only to Auth, as a credential', () => {
   expect(units.map(({path}) => path)).toEqual([expect.stringContaining('@auth')]);
 });
 
-it('installs nothing for PAM by default, and writes no setting that an older version would reject', () => {
+it('installs nothing for PAM by default', () => {
   const {settings, files} = deploy({});
   expect(files.filter(({path, content}) => /pam/.test(path) || JSON.stringify(content).includes('hpcha-pam'))).toEqual(
     [],

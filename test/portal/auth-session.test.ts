@@ -21,10 +21,9 @@ describe('signing in', () => {
     const answer = await browser.login('Kim ', kimsPassword);
     expect(answer).toMatchObject({status: 200, body: {user: {name: 'kim', role: 'user', unix: 'kim'}}});
     expect(await browser.ask('GET', '/me')).toMatchObject({status: 200, body: {name: 'kim'}});
-    const [access, refresh, csrf] = browser.setCookies;
+    const [access, refresh] = browser.setCookies;
     expect(access).toMatch(/^__Host-hpcha_access=.*; Max-Age=600; Path=\/; HttpOnly; Secure; SameSite=Strict$/);
-    expect(refresh).toMatch(/^__Secure-hpcha_refresh=.*; Path=\/api\/auth; HttpOnly; Secure; SameSite=Strict$/);
-    expect(csrf).toMatch(/^__Host-hpcha_csrf=.*; Path=\/; Secure; SameSite=Strict$/);
+    expect(refresh).toMatch(/^__Host-hpcha_access_refresh=.*; Path=\/; HttpOnly; Secure; SameSite=Strict$/);
     expect(JSON.stringify(answer.body)).not.toMatch(/argon2|passwordHash/);
   });
 
@@ -142,7 +141,7 @@ describe('refreshing', () => {
   it('needs the CSRF token', async () => {
     const browser = auth.newBrowser();
     await browser.login('kim', kimsPassword);
-    browser.cookies.delete('__Host-hpcha_csrf');
+    browser.sendsCsrf = false;
     expect(await browser.ask('POST', '/refresh')).toMatchObject({status: 403, code: 'csrf-missing'});
   });
 

@@ -115,13 +115,8 @@ function SessionRow({
     </Button>
   );
   // The viewer needs a full page load, because it has a different Content Security Policy.
-  const link = hasPages
-    ? {
-        href: session.open ?? `https://${location.hostname}:${session.port}/app/${id}/`,
-        target: '_blank',
-        rel: 'noopener',
-      }
-    : {href: `/apps/session/${id}`};
+  const link =
+    session.open === null ? {href: `/apps/session/${id}`} : {href: session.open, target: '_blank', rel: 'noopener'};
   return (
     <article className={style['session']} aria-label={session.title[language]}>
       <Group gap="sm">

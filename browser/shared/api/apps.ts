@@ -61,9 +61,8 @@ const session = object({
   host: maybe(string),
   job: maybe(job),
   log: string,
-  port: z.number(),
-  /** Controllers with an older version omit it. */
-  open: maybe(string),
+  /** The path that opens the session's pages, or null if it has none. */
+  open: z.nullable(string),
 });
 const launched = object({session: maybe(string), job: maybe(string)});
 

@@ -1,7 +1,6 @@
 // Sends API requests with the CSRF header, the language and a timeout. It renews the session once if necessary, and
 // validates the response.
 
-import {csrfStoredHeader} from '../../../src/base/core/web/csrf-storage.ts';
 import type {ApiResult, Failure} from './failure.ts';
 import {codeOf, serviceFailure, statusOf} from './failure.ts';
 import {ignoredBody, parseResponse, type Schema, UnexpectedResponse} from './schema.ts';
@@ -84,7 +83,7 @@ export function changeHeaders(): Record<string, string> {
 
 function csrfHeaders(): Record<string, string> {
   const csrf = sessionMark();
-  return {[csrfStoredHeader]: '1', ...(csrf === null ? {} : {'X-Hpcha-Csrf': csrf})};
+  return csrf === null ? {} : {'X-Hpcha-Csrf': csrf};
 }
 
 async function send<T>(request: ApiRequest<T>): Promise<ApiResult<T>> {

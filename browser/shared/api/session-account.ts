@@ -21,12 +21,9 @@ export function withAccount(path: string): string {
   return `${path}${path.includes('?') ? '&' : '?'}${new URLSearchParams({'hpcha-account': owner})}`;
 }
 
-/**
- * Returns the session's CSRF token, which also identifies the session for all tabs, or null if signed out. A script in
- * an app can set cookies, so the cookie counts only until this version has stored a value for the first time.
- */
+/** Returns the session's CSRF token, which also identifies the session for all tabs, or null if signed out. */
 export function sessionMark(): string | null {
-  const stored = window.localStorage.getItem(csrfStorageKey) ?? readableCsrfCookie();
+  const stored = window.localStorage.getItem(csrfStorageKey);
   return stored === '' ? null : stored;
 }
 
@@ -40,11 +37,4 @@ export function ownSessionMark(): string | null {
 export function storeSessionMark(csrf: string | null): void {
   ownMark = csrf ?? ownMark;
   window.localStorage.setItem(csrfStorageKey, csrf ?? '');
-}
-
-/** Scripts can read this cookie only if a page of an older version has started or renewed the session. */
-export function readableCsrfCookie(): string | null {
-  const name = '__Host-hpcha_csrf=';
-  const found = document.cookie.split('; ').find((pair) => pair.startsWith(name));
-  return found === undefined ? null : found.slice(name.length);
 }

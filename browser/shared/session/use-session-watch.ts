@@ -1,7 +1,7 @@
 // Detects within a second when another tab changes the shared session. It polls local data and sends no requests.
 
 import {useEffect, useRef} from 'react';
-import {ownSessionMark, readableCsrfCookie, sessionMark} from '../api/session-account.ts';
+import {ownSessionMark, sessionMark} from '../api/session-account.ts';
 import {isSignOutPending, wasSignedOut} from './sign-out.ts';
 
 type SessionListener = {
@@ -21,17 +21,14 @@ export function useSessionWatch(isWatching: boolean, heard: SessionListener): vo
   useEffect(() => {
     if (!isWatching) return;
     let seen = sessionMark();
-    let seenCookie = readableCsrfCookie();
     const look = (): void => {
       const mark = sessionMark();
-      const cookie = readableCsrfCookie();
       // A session that began and ended between two polls was never seen here.
       const hasLeft = wasSignedOut(seen) || wasSignedOut(ownSessionMark());
       if (isSignOutPending()) latest.current.leaving();
       else if (hasLeft) latest.current.left();
-      else if (mark !== seen || cookie !== seenCookie) latest.current.changed();
+      else if (mark !== seen) latest.current.changed();
       seen = mark;
-      seenCookie = cookie;
     };
     const timer = setInterval(look, pollMs);
     window.addEventListener('focus', look);

@@ -3,7 +3,6 @@
 
 import type {Content} from '../../base/core/secret.ts';
 import {compressHostlist} from '../../base/core/slurm-hostlist.ts';
-import {defaultSessionPorts, formatPortRange} from '../../base/core/web/app-ports.ts';
 import {controllersWith, slurmNodes} from '../../engine/config/hosts.ts';
 import {replicationAddress} from '../../engine/config/networks.ts';
 import {siteAddresses, siteNames} from '../../engine/config/portal-names.ts';
@@ -56,7 +55,7 @@ function settingsOf(config: ClusterConfig, controller: ControllerConfig): object
       enabled: controller.services.slurm,
       bin: config.slurm.prefix === undefined ? '/usr/bin' : slurmPaths(config).bin.replace(/\/$/, ''),
     },
-    outgoing: outgoingOf(config),
+    outgoing: {caFile: web.ca_file, hasProxy: web.proxy !== undefined, noProxy: web.no_proxy},
     prometheus: web.metrics.prometheus ? {url: `http://${prometheus.address}`} : null,
     oidc:
       oidc === undefined
@@ -77,22 +76,9 @@ function settingsOf(config: ClusterConfig, controller: ControllerConfig): object
   };
 }
 
-/** The default range is omitted, because earlier versions reject unknown settings. */
 function appsOf(config: ClusterConfig): object | undefined {
   const {apps} = config.web;
-  if (apps === undefined) return undefined;
-  const isDefaultRange = formatPortRange(apps.session_ports) === formatPortRange(defaultSessionPorts);
-  return {
-    ...apps,
-    session_ports: isDefaultRange ? undefined : apps.session_ports,
-    nodes: compressHostlist(slurmNodes(config).map(({hostname}) => hostname)),
-  };
-}
-
-/** It is omitted unless it is needed, because earlier versions reject unknown settings. */
-function outgoingOf({web: {ca_file, proxy, no_proxy}}: ClusterConfig): object | undefined {
-  if ((ca_file ?? proxy ?? no_proxy) === undefined) return undefined;
-  return {caFile: ca_file, hasProxy: proxy !== undefined, noProxy: no_proxy};
+  return apps && {...apps, nodes: compressHostlist(slurmNodes(config).map(({hostname}) => hostname))};
 }
 
 export function maxUploadBytes(config: ClusterConfig): number {

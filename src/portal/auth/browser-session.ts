@@ -2,7 +2,6 @@
 
 import {createHash, randomBytes} from 'node:crypto';
 import type {FastifyReply, FastifyRequest} from 'fastify';
-import {csrfStoredHeader} from '../../base/core/web/csrf-storage.ts';
 import type {WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {type CookieName, cookieAttributes, cookieNames, cookieValues, csrfTokenOf} from '../session/cookies.ts';
@@ -32,7 +31,6 @@ export async function beginSession(
   user: User,
   request: FastifyRequest,
   reply: FastifyReply,
-  isCsrfStored = storesCsrf(request),
 ): Promise<SessionResponse> {
   const now = deps.context.now();
   const session: Session = {
@@ -45,7 +43,7 @@ export async function beginSession(
   };
   await endPresentedSession(deps, request);
   await inRedis(() => deps.sessions.write(session));
-  return issueTokens(deps, user, session, reply, isCsrfStored);
+  return issueTokens(deps, user, session, reply);
 }
 
 export function newSid(): string {
@@ -76,7 +74,7 @@ export async function continueSession(
     await inRedis(() => deps.sessions.end(token.sid));
     throw new WebRefusal('refresh-invalid');
   }
-  return issueTokens(deps, user, session, reply, storesCsrf(request));
+  return issueTokens(deps, user, session, reply);
 }
 
 const defaultProviderSessionHours = 8;
@@ -122,10 +120,6 @@ export async function endSessions(deps: AuthDeps, tokens: readonly RefreshToken[
   for (const sid of new Set(tokens.map((token) => token.sid))) await inRedis(() => deps.sessions.end(sid));
 }
 
-function storesCsrf(request: FastifyRequest): boolean {
-  return request.headers[csrfStoredHeader] !== undefined;
-}
-
 /** The claims of a user for one session. */
 export function claimsOf(user: User, sid: string): Parameters<AuthDeps['sign']>[0] {
   const {id: sub, name, unix, role, epoch, mustChange: change} = user;
@@ -137,20 +131,15 @@ async function issueTokens(
   user: User,
   session: Session,
   reply: FastifyReply,
-  isCsrfStored: boolean,
 ): Promise<SessionResponse> {
   const {sid, generation, rotatedAt} = session;
   const {token, expiresAt} = await deps.sign(claimsOf(user, sid));
   const issuedAt = Math.floor(rotatedAt / 1000);
   const refresh = deps.refresh.write({sid, userId: user.id, epoch: user.epoch, generation, issuedAt});
-  const csrf = csrfTokenOf(sid);
-  const idleSeconds = idleMs / 1000;
   deleteDuplicates(reply);
   setCookie(reply, 'access', token, accessSeconds);
-  setCookie(reply, 'oldRefresh', refresh, idleSeconds);
-  void reply.setCookie(cookieNames.csrf, csrf, {...cookieAttributes('csrf', idleSeconds), httpOnly: isCsrfStored});
-  setCookie(reply, 'refresh', refresh, idleSeconds);
-  return {user: shownUser(user), expiresAt: new Date(expiresAt).toISOString(), csrf};
+  setCookie(reply, 'refresh', refresh, idleMs / 1000);
+  return {user: shownUser(user), expiresAt: new Date(expiresAt).toISOString(), csrf: csrfTokenOf(sid)};
 }
 
 function setCookie(reply: FastifyReply, name: CookieName, value: string, seconds: number): void {
@@ -170,7 +159,7 @@ function deleteDuplicates(reply: FastifyReply): void {
 
 export function clearCookies(reply: FastifyReply): void {
   deleteDuplicates(reply);
-  for (const name of ['access', 'refresh', 'oldRefresh', 'csrf'] as const) {
+  for (const name of ['access', 'refresh'] as const) {
     void reply.clearCookie(cookieNames[name], cookieAttributes(name, 0));
   }
 }

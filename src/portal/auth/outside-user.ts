@@ -27,7 +27,7 @@ export async function signInExternally(
   try {
     const user = await userOf(deps, await identify());
     logSignIn(deps, user, request, deps.context.settings.saml ? 'saml' : 'oidc');
-    const {csrf} = await beginSession(deps, user, request, reply, true);
+    const {csrf} = await beginSession(deps, user, request, reply);
     return sendOnwardPage(reply, to, csrf);
   } catch (thrown) {
     return reply.redirect(signInPage(to, reasonOf(deps, request, thrown)), 302);

@@ -74,7 +74,7 @@ export type ListOrder = {
   readonly filter: string;
 };
 
-/** Shared by the API's query string and the helper's request. The defaults keep older clients working. */
+/** Shared by the API's query string and the helper's request. */
 export const listOrderFields = {
   sort: z.enum(sortKeys).default('name'),
   filter: z.string().max(255).default(''),

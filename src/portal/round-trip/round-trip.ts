@@ -109,7 +109,7 @@ async function sessionParts(deps: RoundTripDeps): Promise<readonly PartResult[]>
     cookies = cookiesOf(response);
     const sid = sessionIdIn(cookies);
     if (sid !== null) onSession(sid);
-    const missing = [cookieNames.access, cookieNames.oldRefresh, cookieNames.csrf].filter((name) => !cookies.has(name));
+    const missing = [cookieNames.access, cookieNames.refresh].filter((name) => !cookies.has(name));
     if (missing.length > 0) throw checkFailed('sign in', `no cookie ${missing.join(', ')}`);
     return 'with a temporary user';
   });

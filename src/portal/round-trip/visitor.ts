@@ -1,7 +1,7 @@
 // A signed-in client of the portal. It sends the session cookies and the CSRF header, and checks each response.
 
 import {HpchaError} from '../../base/core/error.ts';
-import {cookieNames, csrfHeader} from '../session/cookies.ts';
+import {cookieNames, csrfHeader, csrfTokenOf} from '../session/cookies.ts';
 import {requestSite, type Site, type SiteRequest, type SiteResponse} from './site-client.ts';
 
 export type Cookies = ReadonlyMap<string, string>;
@@ -14,7 +14,7 @@ export type Visitor = {
 
 export function visitorOf(site: Site, cookies: Cookies, signal: AbortSignal): Visitor {
   const cookie = headerOf(cookies);
-  const own = {cookie, [csrfHeader]: cookies.get(cookieNames.csrf) ?? ''};
+  const own = {cookie, [csrfHeader]: csrfTokenOf(sessionIdIn(cookies) ?? '')};
   return {
     cookie,
     expect: async (status, path, requested = {}) => {

@@ -7,11 +7,7 @@ import {WebRefusal} from '../app/web-refusal.ts';
 
 export const cookieNames = {
   access: '__Host-hpcha_access',
-  /** The apps proxy of older versions hides a cookie from apps only if its name contains one that they know. */
   refresh: '__Host-hpcha_access_refresh',
-  /** The same token for controllers with an older version. A script can shadow it by a cookie with a longer path. */
-  oldRefresh: '__Secure-hpcha_refresh',
-  csrf: '__Host-hpcha_csrf',
   /** Only at the host name of an app session (src/portal/apps/grants.ts). */
   app: '__Host-hpcha_app',
   /** Binds a sign-in at the identity provider to the browser that started it. */
@@ -26,9 +22,6 @@ const host = {path: '/', secure: true, sameSite: 'strict'} as const;
 const attributes: Readonly<Record<CookieName, CookieSerializeOptions>> = {
   access: {...host, httpOnly: true},
   refresh: {...host, httpOnly: true},
-  oldRefresh: {...host, path: '/api/auth', httpOnly: true},
-  // Only pages and services of older versions read this cookie (src/base/core/web/csrf-storage.ts).
-  csrf: {...host, httpOnly: true},
   app: {...host, httpOnly: true},
   // The provider's redirect is cross-site, so a strict cookie would not be sent.
   oidc: {...host, httpOnly: true, sameSite: 'lax'},
@@ -85,7 +78,7 @@ function same(expected: string, given: string): boolean {
   return left.length === right.length && timingSafeEqual(left, right);
 }
 
-/** The ID of the user for whom the page was loaded. Scripts and older pages omit it, and are not checked. */
+/** The ID of the user for whom the page was loaded. Scripts omit it, and are not checked. */
 export const accountHeader = 'x-hpcha-account';
 /** The same ID for requests that cannot have headers: download links and WebSockets. */
 export const accountParameter = 'hpcha-account';

@@ -7,7 +7,6 @@ import {fastify} from 'fastify';
 import type {BrowserContext, Page} from 'playwright-core';
 import {describe, expect, it, onTestFinished} from 'vitest';
 import {sendOnwardPage} from '../../../src/portal/auth/onward-page.ts';
-import {everyonesPassword} from './site/people.ts';
 import {canBrowse, useSite} from './use-site.ts';
 
 describe.runIf(canBrowse)('the session cookies', () => {
@@ -45,20 +44,6 @@ describe.runIf(canBrowse)('the session cookies', () => {
     await page.getByRole('button', {name: 'Sign out'}).click();
     await page.locator('input[name=password]:visible').waitFor();
     expect([mark?.length, await page.evaluate(() => localStorage.getItem('hpcha:csrf'))]).toEqual([43, '']);
-  });
-
-  it('of an older version keep working, and are replaced at the next refresh', async () => {
-    const {page, context} = await at.open();
-    await page.locator('input[name=password]:visible').waitFor();
-    await page.goto(`${at.site.origin}/api/auth/oidc`);
-    await page.evaluate(() => localStorage.clear());
-    await context.request.post(`${at.site.origin}/api/auth/login`, {data: {name: 'mina', password: everyonesPassword}});
-    await context.clearCookies({name: '__Host-hpcha_access_refresh'});
-    expect(await page.evaluate(() => document.cookie)).toContain('__Host-hpcha_csrf=');
-    at.site.pass(11 * 60_000);
-    await page.goto(at.site.origin);
-    expect(await userOf(page)).toBe('mina');
-    expect(await page.evaluate(() => document.cookie)).toBe('');
   });
 
   it('are accompanied by a stored token after single sign-on', async () => {

@@ -88,11 +88,9 @@ describe('signing in', () => {
     const answer = await new WebVisitor(vip).signIn(plain.name, plain.password);
     const cookies = answer.headers['set-cookie'] ?? [];
     const of = (name: string): string => cookies.find((line) => line.startsWith(`${name}=`)) ?? '';
-    for (const name of ['__Host-hpcha_access', '__Host-hpcha_access_refresh', '__Secure-hpcha_refresh'])
+    for (const name of ['__Host-hpcha_access', '__Host-hpcha_access_refresh'])
       for (const attribute of ['HttpOnly', 'Secure', 'SameSite=Strict']) expect(of(name)).toContain(`; ${attribute}`);
     expect(of('__Host-hpcha_access')).toContain('; Path=/;');
-    expect(of('__Secure-hpcha_refresh')).toContain('; Path=/api/auth;');
-    expect(of('__Host-hpcha_csrf')).toContain('; Secure; SameSite=Strict');
     expect(answer.headers['strict-transport-security']).toMatch(/^max-age=\d+/);
   });
 

@@ -2,6 +2,8 @@
 
 import type {IncomingHttpHeaders} from 'node:http';
 import {request as httpsRequest} from 'node:https';
+import {sessionIdIn} from '../../../src/portal/round-trip/visitor.ts';
+import {csrfTokenOf} from '../../../src/portal/session/cookies.ts';
 
 export type WebAnswer = {
   readonly status: number;
@@ -56,7 +58,7 @@ export class WebVisitor {
 
   #once(method: string, path: string, {json, body, headers, csrf = true, cutAfter}: Asking): Promise<WebAnswer> {
     const sent = body ?? (json === undefined ? undefined : Buffer.from(JSON.stringify(json)));
-    const token = this.cookies.get('__Host-hpcha_csrf');
+    const sid = sessionIdIn(this.cookies);
     const cookie = [...this.cookies].map(([name, value]) => `${name}=${value}`).join('; ');
     return new Promise((resolve, reject) => {
       const asked = httpsRequest(
@@ -64,7 +66,7 @@ export class WebVisitor {
           ...{host: this.address, port: 443, path, method, agent: false, rejectUnauthorized: false},
           headers: {
             ...(cookie === '' ? {} : {cookie}),
-            ...(csrf && token !== undefined ? {'x-hpcha-csrf': token} : {}),
+            ...(csrf && sid !== null ? {'x-hpcha-csrf': csrfTokenOf(sid)} : {}),
             ...(json === undefined ? {} : {'content-type': 'application/json'}),
             ...(sent === undefined ? {} : {'content-length': String(sent.length)}),
             ...headers,

@@ -11,6 +11,8 @@ import type {WebSettings} from '../../../src/portal/settings.ts';
 import {memorySecondFactors, noPam} from './memory-sign-in.ts';
 import {memoryAttempts, memorySessions, memoryUsers, newUser} from './memory-stores.ts';
 import {makeTestKey, makeTestService, testNow, testOrigin} from './test-service.ts';
+import {sessionIdIn} from '../../../src/portal/round-trip/visitor.ts';
+import {csrfTokenOf} from '../../../src/portal/session/cookies.ts';
 
 export const kimsPassword = 'correct horse battery staple';
 export const chiefsPassword = 'another long password 1';
@@ -96,8 +98,9 @@ export class Browser {
   readonly setCookies: string[] = [];
   readonly #app: WebApp;
   readonly #address: string;
+  sendsCsrf = true;
   agent = 'test browser';
-  /** The account that the page believes to be its own; pages of before do not say. */
+  /** The account that the page believes to be its own. */
   account: string | undefined;
   headers: Record<string, string | string[] | number | undefined> = {};
 
@@ -121,7 +124,7 @@ export class Browser {
       headers: {
         cookie: [...this.cookies].map(([name, value]) => `${name}=${value}`).join('; '),
         'user-agent': this.agent,
-        'x-hpcha-csrf': this.cookies.get('__Host-hpcha_csrf') ?? '',
+        'x-hpcha-csrf': this.sendsCsrf ? csrfTokenOf(sessionIdIn(this.cookies) ?? '') : '',
         origin: testOrigin,
         ...(this.account === undefined ? {} : {'x-hpcha-account': this.account}),
       },

@@ -123,7 +123,7 @@ export async function makeTestService(
     browser: async (claims = {}) => {
       const csrf = csrfTokenOf(claims.sid ?? testClaims.sid);
       return {
-        cookie: `__Host-hpcha_access=${await signToken(key, claims)}; __Host-hpcha_csrf=${csrf}`,
+        cookie: `__Host-hpcha_access=${await signToken(key, claims)}`,
         'x-hpcha-csrf': csrf,
         origin: testOrigin,
       };

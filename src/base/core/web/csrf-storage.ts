@@ -2,6 +2,3 @@
 // so a script in an app can neither read nor replace the token there.
 
 export const csrfStorageKey = 'hpcha:csrf';
-
-/** A page that stores the token sends this header. Older pages do not, and get a cookie that they can read. */
-export const csrfStoredHeader = 'x-hpcha-csrf-stored';
