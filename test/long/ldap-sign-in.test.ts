@@ -9,6 +9,7 @@ import {downloadPackages} from '../../src/lab/download.ts';
 import {DEFAULT_RELEASE} from '../../src/lab/packages.ts';
 import {cli} from '../lab/support/cli.ts';
 import {type OwnLab, ownLab} from '../lab/support/own-lab.ts';
+import {administrator} from '../lab/support/web-people.ts';
 import {WebVisitor} from '../lab/support/web-visitor.ts';
 import {appCode} from '../portal/support/memory-sign-in.ts';
 
@@ -66,7 +67,10 @@ it('refuses a wrong password and root, and demands a second factor for the right
 
 it('finishes the setup on another controller than the one that started it', async () => {
   const [first, second] = [new WebVisitor(`${site.net}.101`), new WebVisitor(`${site.net}.102`)];
-  const setup = await first.expect(200, 'POST', '/api/auth/second-factor/start', {json: kim});
+  const {visitor: admin} = await administrator(site.config, visitor.address);
+  const id = (await admin.expect(200, 'GET', '/api/auth/users?query=kim')).field('users', 0, 'id');
+  const code = (await admin.expect(200, 'POST', `/api/auth/users/${id}/setup-code`)).field('setupCode');
+  const setup = await first.expect(200, 'POST', '/api/auth/second-factor/start', {json: {...kim, code}});
   key = String(setup.field('key'));
   recoveryCode = String(setup.field('recoveryCodes', 0));
   spareCode = String(setup.field('recoveryCodes', 1));

@@ -102,7 +102,10 @@ describe('a sign-in through PAM', () => {
   it('needs the second factor that the role requires', async () => {
     const {auth, browser, login} = await site({pam: pamSettings, secondFactor: {required_roles: ['user']}});
     expect((await login()).code).toBe('second-factor-setup-needed');
-    const {ticket, key} = (await browser.ask('POST', '/second-factor/start', {name: 'lee', password})).body;
+    const admin = auth.newBrowser();
+    await admin.login('chief', chiefsPassword);
+    const {setupCode} = (await admin.ask('POST', `/users/${(await auth.users.byName('lee'))?.id}/setup-code`)).body;
+    const {ticket, key} = (await browser.ask('POST', '/second-factor/start', {name: 'lee', password, code: setupCode})).body;
     await browser.ask('POST', '/second-factor/confirm', {ticket, code: appCode(String(key), auth.now())});
     expect((await login()).code).toBe('second-factor-needed');
     const code = appCode(String(key), auth.now() + 30_000);

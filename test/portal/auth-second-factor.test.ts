@@ -208,10 +208,29 @@ describe('a role that requires a second factor', () => {
       expect((await browser.ask('POST', '/login', {...chief, ...more})).code).toBe('second-factor-setup-needed');
     expect(browser.cookies.size).toBe(0);
     expect((await browser.login('kim', kimsPassword)).status).toBe(200);
+    auth.setUser('1', {mustChange: true});
     const admin = await enrolled(auth, chief);
+    auth.setUser('1', {mustChange: false});
     expect((await admin.browser.ask('POST', '/refresh')).status).toBe(200);
     const removal = {password: chiefsPassword, code: admin.code()};
     expect((await admin.browser.ask('POST', '/second-factor/remove', removal)).code).toBe('second-factor-mandatory');
+  });
+
+  it('cannot be set up with the password alone, but for a week with the setup code of an administrator', async () => {
+    const auth = await makeTestAuth({settings: {secondFactor: {required_roles: ['user']}}});
+    const begin = async (code?: unknown) => {
+      const response = await auth.newBrowser().ask('POST', '/second-factor/start', {...kim, code});
+      return response.code ?? response.status;
+    };
+    expect([await begin(), await begin('guessed')]).toEqual(['setup-code-needed', 'setup-code-wrong']);
+    const admin = auth.newBrowser();
+    await admin.ask('POST', '/login', chief);
+    const issue = async (id: string) => (await admin.ask('POST', `/users/${id}/setup-code`)).body['setupCode'];
+    const [code, foreign] = [await issue('7'), await issue('1')];
+    auth.pass(7 * 86_400_000);
+    expect([await begin(foreign), await begin(code)]).toEqual(['setup-code-wrong', 200]);
+    auth.pass(86_400_000);
+    expect(await begin(code)).toBe('setup-code-wrong');
   });
 
   it.each([
@@ -240,6 +259,7 @@ describe('a lost second factor', () => {
 
   it('is removed by reset-web-password, after which a required factor is set up with the one-time password', async () => {
     const auth = await makeTestAuth({settings: {secondFactor: {required_roles: ['admin']}}});
+    auth.setUser('1', {mustChange: true});
     await enrolled(auth, chief);
     const {hash} = makePasswords({memory: 64, passes: 1, parallelism: 1});
     await resetPassword({...auth, hash}, 'chief', new Secret('given only once'));

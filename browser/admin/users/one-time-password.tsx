@@ -1,4 +1,4 @@
-// Shows a one-time password until the administrator confirms that it has been noted.
+// Shows a one-time password or a setup code until the administrator confirms that it has been noted.
 
 import {Button} from '@mantine/core';
 import type {ReactNode} from 'react';
@@ -6,7 +6,7 @@ import {CommandLine} from '../../shared/kit/command-line.tsx';
 import {Note} from '../../shared/kit/failure-note.tsx';
 import {useSay} from '../../shared/words/use-words.tsx';
 
-export type IssuedPassword = {readonly name: string; readonly password: string};
+export type IssuedPassword = {readonly name: string; readonly password: string; readonly isSetupCode?: true};
 
 export function OneTimePassword({
   given,
@@ -18,7 +18,9 @@ export function OneTimePassword({
   const say = useSay();
   return (
     <Note level="warning">
-      <p style={{margin: '0 0 0.5rem'}}>{say('users.once', {name: given.name})}</p>
+      <p style={{margin: '0 0 0.5rem'}}>
+        {say(given.isSetupCode ? 'users.setup-code-of' : 'users.once', {name: given.name})}
+      </p>
       <CommandLine command={given.password} />
       <Button variant="default" size="xs" mt="sm" onClick={noted}>
         {say('users.noted')}

@@ -7,7 +7,7 @@ import type {ApiRequest} from '../../shared/api/call-api.ts';
 import {callApi} from '../../shared/api/call-api.ts';
 import type {Failure} from '../../shared/api/failure.ts';
 import type {Account} from '../../shared/api/session.ts';
-import {changeUser, removeUser, resetPassword, userCommand} from '../../shared/api/users.ts';
+import {changeUser, issueSetupCode, removeUser, resetPassword, userCommand} from '../../shared/api/users.ts';
 import {FailureNote, Note} from '../../shared/kit/failure-note.tsx';
 import {useSession} from '../../shared/session/use-session.tsx';
 import {useSay} from '../../shared/words/use-words.tsx';
@@ -30,6 +30,10 @@ export function UserOrders({user, done}: UserOrdersProps): ReactNode {
   };
   const reset = (): void =>
     void carryOut(resetPassword(user.id), ({oneTimePassword}) => done({name: user.name, password: oneTimePassword}));
+  const setupCode = (): void =>
+    void carryOut(issueSetupCode(user.id), (code) =>
+      done({name: user.name, password: code.setupCode, isSetupCode: true}),
+    );
   const plain = (order: 'sign-out' | 'unlock'): void => void carryOut(userCommand(user.id, order), () => setSaid(true));
   const confirmed = {
     reset,
@@ -53,6 +57,9 @@ export function UserOrders({user, done}: UserOrdersProps): ReactNode {
         </Button>
         <Button variant="default" size="xs" onClick={() => setAsking('reset-factor')}>
           {say('users.reset-factor')}
+        </Button>
+        <Button variant="default" size="xs" onClick={setupCode}>
+          {say('users.setup-code')}
         </Button>
         {!isSelf && (
           <>

@@ -42,6 +42,10 @@ export function resetPassword(id: string): ApiRequest<CreatedUser> {
   return {path: `${userPath(id)}/password`, method: 'POST', schema: made};
 }
 
+export function issueSetupCode(id: string): ApiRequest<{readonly setupCode: string}> {
+  return {path: `${userPath(id)}/setup-code`, method: 'POST', schema: object({setupCode: string})};
+}
+
 export function userCommand(id: string, order: 'sign-out' | 'unlock' | 'reset-second-factor'): ApiRequest<null> {
   return {path: `${userPath(id)}/${order}`, method: 'POST', schema: ignoredBody};
 }

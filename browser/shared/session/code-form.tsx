@@ -1,24 +1,23 @@
-// The form that sends a code and so completes a sign-in or the setup of a second factor.
+// The form that sends a code for a sign-in or for the setup of a second factor.
 
 import {Button, Group} from '@mantine/core';
 import type {FormEvent, ReactNode} from 'react';
 import {useState} from 'react';
 import type {ApiRequest} from '../api/call-api.ts';
-import type {Account} from '../api/session.ts';
 import {FailureNote} from '../kit/failure-note.tsx';
 import {useMutation} from '../resource/use-mutation.ts';
 import {useSay} from '../words/use-words.tsx';
 import {CodeField, codeIn} from './code-field.tsx';
 
-type CodeFormProps = {
+type CodeFormProps<T> = {
   readonly button: string;
   readonly autoFocus?: boolean;
-  readonly requestFor: (code: string) => ApiRequest<{readonly user: Account}>;
-  readonly done: (account: Account) => void;
+  readonly requestFor: (code: string) => ApiRequest<T>;
+  readonly done: (response: T) => void;
   readonly cancel: () => void;
 };
 
-export function CodeForm({button, autoFocus = false, requestFor, done, cancel}: CodeFormProps): ReactNode {
+export function CodeForm<T>({button, autoFocus = false, requestFor, done, cancel}: CodeFormProps<T>): ReactNode {
   const say = useSay();
   const {busy, failure, order} = useMutation();
   const [isEmpty, setEmpty] = useState(false);
@@ -29,7 +28,7 @@ export function CodeForm({button, autoFocus = false, requestFor, done, cancel}: 
     setEmpty(code === '');
     if (code === '') return;
     form.reset();
-    await order(requestFor(code), ({user}) => done(user));
+    await order(requestFor(code), done);
   };
   return (
     <form className="stack" onSubmit={(event) => void submit(event)} noValidate>

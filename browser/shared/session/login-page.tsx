@@ -25,7 +25,7 @@ type LoginPageProps = {readonly ended: boolean; readonly entered: (account: Acco
 
 /** The password is sent again with the code, so the service keeps no half-finished sign-in. */
 type SecondStep =
-  | {readonly kind: 'code'; readonly credentials: Credentials}
+  | {readonly kind: 'code' | 'setup-code'; readonly credentials: Credentials}
   | {readonly kind: 'setup'; readonly setup: Setup};
 
 export function LoginPage({ended, entered}: LoginPageProps): ReactNode {
@@ -40,6 +40,21 @@ export function LoginPage({ended, entered}: LoginPageProps): ReactNode {
         <SecondFactorSetup setup={step.setup} done={entered} cancel={cancel} />
       </OutsideFrame>
     );
+  if (step.kind === 'setup-code')
+    return (
+      <OutsideFrame title={say('factor.setup-title')}>
+        <p className="quiet">
+          {say('factor.required')} {say('factor.setup-code-rule')}
+        </p>
+        <CodeForm
+          autoFocus
+          button={say('factor.continue')}
+          requestFor={(code) => startSetup({...step.credentials, code})}
+          done={(setup) => setStep({kind: 'setup', setup})}
+          cancel={cancel}
+        />
+      </OutsideFrame>
+    );
   return (
     <OutsideFrame title={say('factor.title')}>
       <p className="quiet">{say('factor.code-rule')}</p>
@@ -47,7 +62,7 @@ export function LoginPage({ended, entered}: LoginPageProps): ReactNode {
         autoFocus
         button={say('login.button')}
         requestFor={(code) => loginRequest({...step.credentials, code})}
-        done={entered}
+        done={({user}) => entered(user)}
         cancel={cancel}
       />
     </OutsideFrame>
@@ -113,8 +128,9 @@ async function signIn(credentials: Credentials, {entered, proceed}: PasswordStep
   else if (codeOf(login.failure) === 'second-factor-needed') proceed({kind: 'code', credentials});
   else if (codeOf(login.failure) === 'second-factor-setup-needed') {
     const started = await callApi(startSetup(credentials));
-    if (started.kind === 'failed') return started.failure;
-    proceed({kind: 'setup', setup: started.value});
+    if (started.kind === 'ok') proceed({kind: 'setup', setup: started.value});
+    else if (codeOf(started.failure) === 'setup-code-needed') proceed({kind: 'setup-code', credentials});
+    else return started.failure;
   } else return login.failure;
   return null;
 }

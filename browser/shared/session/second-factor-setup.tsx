@@ -1,5 +1,6 @@
 // Shows the key and the recovery codes of a new second factor, and turns it on once the user enters a valid code.
 
+import {Button, CopyButton} from '@mantine/core';
 import {QRCodeSVG} from 'qrcode.react';
 import type {ReactNode} from 'react';
 import {confirmSetup, type Setup} from '../api/second-factor.ts';
@@ -27,11 +28,18 @@ export function SecondFactorSetup({setup, done, cancel}: SetupProps): ReactNode 
           </li>
         ))}
       </ul>
+      <CopyButton value={setup.recoveryCodes.join('\n')}>
+        {({copied, copy}) => (
+          <Button variant="default" size="xs" onClick={copy}>
+            {say(copied ? 'frame.copied' : 'factor.copy-codes')}
+          </Button>
+        )}
+      </CopyButton>
       <p>{say('factor.confirm')}</p>
       <CodeForm
         button={say('factor.turn-on')}
         requestFor={(code) => confirmSetup(setup, code)}
-        done={done}
+        done={({user}) => done(user)}
         cancel={cancel}
       />
     </div>

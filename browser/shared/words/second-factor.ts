@@ -12,6 +12,16 @@ export const secondFactorTexts = {
   'factor.code-needed': {en: 'Enter the code.', ko: '코드를 입력하세요.'},
   'factor.setup-title': {en: 'Set up a second factor', ko: '2단계 인증 설정'},
   'factor.required': {en: 'Your role requires a second factor.', ko: '사용자의 역할에는 2단계 인증이 필요합니다.'},
+  'factor.setup-code-rule': {
+    en: 'Ask an administrator for a setup code, and enter it here.',
+    ko: '관리자에게 설정 코드를 받아 입력하세요.',
+  },
+  'factor.copy-codes': {en: 'Copy the recovery codes', ko: '복구 코드 복사'},
+  'users.setup-code': {en: 'Issue a setup code', ko: '설정 코드 발급'},
+  'users.setup-code-of': {
+    en: 'With this code and the password, {name} can set up a required second factor within a week.',
+    ko: '{name}은(는) 이 코드와 비밀번호로 일주일 안에 필수 2단계 인증을 설정할 수 있습니다.',
+  },
   'factor.scan': {
     en: '1. Scan this QR code with an authenticator app, or enter the key in the app.',
     ko: '1. 인증 앱으로 QR 코드를 스캔하거나 앱에 키를 입력하세요.',

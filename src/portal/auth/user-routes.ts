@@ -7,6 +7,7 @@ import {WebRefusal} from '../app/web-refusal.ts';
 import {callerOf} from '../session/gate.ts';
 import {type AuthDeps, inRedis} from './browser-session.ts';
 import {makeOneTimePassword} from './passwords.ts';
+import {setupCodeOf} from './second-factor/setup-code.ts';
 import {
   hasProvider,
   isPamUser,
@@ -124,6 +125,15 @@ function addSignInRoutes(app: WebApp, deps: AuthDeps): void {
     audit(deps, request, 'user-unlocked', user);
     return reply.status(204).send();
   });
+  app.post(
+    '/users/:id/setup-code',
+    {onRequest, schema: {params, response: {200: z.object({setupCode: z.string()})}}},
+    async (request) => {
+      const user = await existing(deps, request.params.id);
+      audit(deps, request, 'setup-code-issued', user);
+      return {setupCode: (await setupCodeOf(deps.context, user)).reveal()};
+    },
+  );
   app.post(
     '/users/:id/reset-second-factor',
     {onRequest, schema: {params, response: {204: z.null()}}},

@@ -26,8 +26,13 @@ describe.runIf(canBrowse)('a second factor', () => {
   const at = useSite({settings: {secondFactor: {required_roles: ['operator']}}});
 
   it('is set up at the sign-in of a role that requires it, and then accepts each code once, in Korean', async () => {
+    const {page: admin} = await at.visit('ada', '/admin/users');
+    await admin.getByRole('row', {name: /oscar/}).getByRole('button').click();
+    await admin.getByRole('button', {name: 'Issue a setup code'}).click();
+    const setupCode = await admin.getByRole('alert').locator('code').innerText();
     const {page, complaints} = await at.open('/profile', {language: 'ko'});
     await enterPassword(page, 'oscar');
+    await enter(page, 'code', setupCode);
     await page.getByRole('img', {name: '인증 앱용 QR 코드'}).waitFor();
     const key = await shownKey(page);
     const [recoveryCode = ''] = await page.getByRole('list', {name: '복구 코드'}).locator('li').allTextContents();

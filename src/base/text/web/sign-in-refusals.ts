@@ -76,6 +76,16 @@ export const signInRefusals = {
     },
     hint: {en: 'sign in with a browser to set it up', ko: '브라우저로 로그인하여 설정하십시오'},
   },
+  'setup-code-needed': {
+    status: 403,
+    what: {en: 'setting up the second factor needs a setup code', ko: '2단계 인증을 설정하려면 설정 코드가 필요합니다'},
+    hint: {en: 'ask an administrator for one', ko: '관리자에게 요청하십시오'},
+  },
+  'setup-code-wrong': {
+    status: 403,
+    what: {en: 'the setup code is incorrect or has expired', ko: '설정 코드가 올바르지 않거나 만료되었습니다'},
+    hint: {en: 'ask an administrator for a new one', ko: '관리자에게 새 코드를 요청하십시오'},
+  },
   'second-factor-setup-expired': {
     status: 409,
     what: {en: 'the setup of the second factor has expired', ko: '2단계 인증 설정이 만료되었습니다'},

@@ -6,8 +6,8 @@ import * as z from 'zod';
 import {Secret} from '../../../base/core/secret.ts';
 import type {WebContext} from '../../app/web-app.ts';
 
-type Keys = Pick<WebContext, 'credential' | 'now'>;
-type Purpose = 'key' | 'ticket';
+export type Keys = Pick<WebContext, 'credential' | 'now'>;
+type Purpose = 'key' | 'ticket' | 'setup-code';
 
 const ticketSeconds = 15 * 60;
 
@@ -62,7 +62,7 @@ async function decrypt(keys: Keys, purpose: Purpose, text: string): Promise<JWTP
  * The credential is separate from `web.session_secret`, so that changing that secret keeps the second factors. During a
  * rotation it has several lines, with the newest key first.
  */
-async function keysFor({credential}: Keys, purpose: Purpose): Promise<readonly [Uint8Array, ...Uint8Array[]]> {
+export async function keysFor({credential}: Keys, purpose: Purpose): Promise<readonly [Uint8Array, ...Uint8Array[]]> {
   const [newest = '', ...older] = (await credential('second_factor_key')).reveal().split('\n');
   const derive = (secret: string): Uint8Array =>
     new Uint8Array(hkdfSync('sha256', secret, '', `hpcha second factor ${purpose}`, 32));

@@ -18,6 +18,7 @@ import {isPamUser, type User} from '../user.ts';
 import {decryptTicket, encryptKey, encryptTicket} from './encryption.ts';
 import {requiresSecondFactor} from './factor.ts';
 import {newRecoveryCode, recoveryHash} from './recovery-codes.ts';
+import {checkSetupCode} from './setup-code.ts';
 import {newTotpKey, totpStep, totpUri} from './totp.ts';
 
 const recoveryCodeCount = 10;
@@ -44,7 +45,10 @@ export function addSecondFactorRoutes(app: WebApp, deps: AuthDeps): void {
     '/second-factor/start',
     {onRequest, config: costly, schema: {body: credentialsSchema, response: {200: setupSchema}}},
     async (request) => {
-      const {user} = await asConfirmation(checkCredentials(deps, {...request.body, address: request.ip}));
+      const given = {...request.body, address: request.ip};
+      const {user, hasSecondFactor} = await asConfirmation(checkCredentials(deps, given));
+      if (!hasSecondFactor && requiresSecondFactor(deps.context.settings, user.role))
+        await checkSetupCode(deps.context, user, given.code);
       return startSetup(deps, user);
     },
   );
