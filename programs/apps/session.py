@@ -8,9 +8,11 @@ import json
 import os
 import pty
 import re
+import select
 import shutil
 import signal
 import socket
+import ssl
 import struct
 import sys
 import tempfile
@@ -152,10 +154,42 @@ def relay(viewer):
         hang_up(viewer)
 
 
-def admit(viewer, serve):
-    """Both sides prove that they know the secret; it is never sent."""
+def pump(encrypted, plain):
+    """OpenSSL does not let two threads use one connection, so this thread moves the data in both directions."""
+    directions = (encrypted, plain), (plain, encrypted)
+    unsent = {encrypted: b"", plain: b""}
+    for side in unsent:
+        side.setblocking(False)
+    while True:
+        is_idle = True
+        for source, target in directions:
+            with suppress(BlockingIOError, ssl.SSLWantReadError, ssl.SSLWantWriteError):
+                unsent[target] = unsent[target] or source.recv(65536)
+                if not unsent[target]:
+                    return
+                unsent[target] = unsent[target][target.send(unsent[target]):]
+                is_idle = False
+        if is_idle:
+            ready = select.poll()
+            for side, other in directions:
+                events = (select.POLLOUT if unsent[side] else 0) | (0 if unsent[other] else select.POLLIN)
+                if events:
+                    ready.register(side, events)
+            ready.poll()
+
+
+def serve_and_close(serve, viewer):
     with viewer, suppress(OSError):
-        viewer.settimeout(5)
+        serve(viewer)
+
+
+def admit(connection, tls, serve):
+    """Both sides prove that they know the secret; it is never sent."""
+    connection.settimeout(5)
+    with connection, suppress(OSError), tls.wrap_socket(connection, server_side=True) as viewer:
+        viewer.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
+        for option, value in (socket.TCP_NODELAY, 1), (socket.TCP_KEEPIDLE, 30), (socket.TCP_KEEPINTVL, 5):
+            viewer.setsockopt(socket.IPPROTO_TCP, option, value)
         challenge = os.urandom(16)
         viewer.sendall(GREETING + challenge)
         with viewer.makefile("rb") as stream:
@@ -166,16 +200,17 @@ def admit(viewer, serve):
         viewer.sendall(hmac.new(secret, b"session" + said, "sha256").digest())
         if answer[:1] == b"e":
             end("ended")
-        viewer.settimeout(None)
-        viewer.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
-        for option, value in (socket.TCP_NODELAY, 1), (socket.TCP_KEEPIDLE, 30), (socket.TCP_KEEPINTVL, 5):
-            viewer.setsockopt(socket.IPPROTO_TCP, option, value)
-        serve(viewer)
+        inner, outer = socket.socketpair()
+        with outer:
+            beside(serve_and_close, serve, inner)
+            pump(viewer, outer)
 
 
 def listen(serve):
     while serve is relay and not os.path.exists(app_socket):
         time.sleep(0.1)
+    tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    tls.load_cert_chain(str(folder / "tls.pem"))
     door = socket.socket()
     door.bind(("", 0))
     door.listen(128)
@@ -183,7 +218,7 @@ def listen(serve):
         tell(host=os.environ["SLURMD_NODENAME"], port=door.getsockname()[1])
     while True:
         try:
-            beside(admit, door.accept()[0], serve)
+            beside(admit, door.accept()[0], tls, serve)
         except (OSError, RuntimeError):  # Out of descriptors or threads. Unauthenticated clients time out soon.
             time.sleep(1)
 

@@ -2,7 +2,7 @@
 // while Slurm is down (docs/development/formats.md).
 
 import {spawn} from 'node:child_process';
-import {randomBytes} from 'node:crypto';
+import {randomBytes, X509Certificate} from 'node:crypto';
 import {once} from 'node:events';
 import {lstat, mkdir, open, rm, writeFile} from 'node:fs/promises';
 import {dirname, join} from 'node:path';
@@ -23,6 +23,7 @@ import {environmentOf, runSlurm, slurmRefusal} from '../jobs/run-slurm.ts';
 import {claimPort} from './claim-port.ts';
 import {scriptOf} from './form.ts';
 import {type AppUser, randomIdSchema} from './requests.ts';
+import {createSessionCertificate} from './session-certificate.ts';
 import {openingPath, portOfSession, sessionIdFor} from './session-origin.ts';
 import {openTunnel, type SessionRoute} from './tunnel.ts';
 import {ifAbsent, listUserDirectory, readUserFile} from './user-files.ts';
@@ -64,7 +65,7 @@ const endedRetained = 5;
 /** Well above the highest `max_sessions` plus the ended sessions that are retained. */
 const maxSessionEntries = 256;
 const maxRecordBytes = 128 * 1024;
-const maxSecretBytes = 1024;
+const maxSecretBytes = 4096;
 /** The time allowed between creating the directory and the start of its job or process. */
 const startupMs = 30_000;
 const slurmTimeoutMs = 4000;
@@ -168,7 +169,17 @@ export async function routeOf(user: AppUser, id: string): Promise<SessionRoute> 
     throw new WebRefusal('session-unknown');
   const secret = (await readUserFile(join(folder, 'secret'), maxSecretBytes))?.bytes?.toString('utf8');
   if (secret === undefined) throw new WebRefusal('session-unknown');
-  return {host, port, serve: record.serve, stripPath: record.stripPath, secret};
+  return {host, port, serve: record.serve, stripPath: record.stripPath, secret, ...(await fingerprintIn(folder))};
+}
+
+/** A session that version 0.1.0 started has no certificate, and keeps running without TLS. */
+async function fingerprintIn(folder: string): Promise<Pick<SessionRoute, 'fingerprint'>> {
+  const pem = (await readUserFile(join(folder, 'tls.pem'), maxSecretBytes))?.bytes;
+  try {
+    return pem ? {fingerprint: new X509Certificate(pem).fingerprint256} : {};
+  } catch (cause) {
+    throw new WebRefusal('session-unknown', {}, {cause});
+  }
 }
 
 /**
@@ -194,6 +205,7 @@ export async function startSession(
   const files = {
     'session.json': JSON.stringify(record),
     secret: randomBytes(32).toString('hex'),
+    'tls.pem': await createSessionCertificate(),
     script,
     'session.py': programText('apps/session.py'),
   };

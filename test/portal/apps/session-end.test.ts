@@ -6,13 +6,16 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {expect, it, onTestFinished} from 'vitest';
 import {programText} from '../../../src/assets.ts';
+import {createSessionCertificate} from '../../../src/portal/apps/session-certificate.ts';
 import {debianProgram} from '../../browser/chromium/open-browser.ts';
+
+const pem = await createSessionCertificate();
 
 /** Returns when every process that shares the session's output has exited. */
 function runSession(serve: string, script: string) {
   const folder = mkdtempSync(join(tmpdir(), 'hpcha-session-'));
   onTestFinished(() => rmSync(folder, {recursive: true}));
-  const files = {'session.json': JSON.stringify({serve, idleSeconds: 0}), secret: 'a sample', script};
+  const files = {'session.json': JSON.stringify({serve, idleSeconds: 0}), secret: 'a sample', 'tls.pem': pem, script};
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
   const python = debianProgram('/usr/bin/python3', ['python3']) ?? 'python3';
   const {status, stderr} = spawnSync(python, ['-c', programText('apps/session.py'), folder], {
