@@ -82,7 +82,7 @@ beforeAll(async () => {
     await site.run('setup');
     expect(await site.run('start --phase 6')).toMatch(/^0 changed/m);
   }
-  await site.on('server1', `scancel -u kim; rm -rf ${home}/* /mnt/glusterfs/hpcha-web/templates/*`);
+  await site.on('server1', `scancel -u kim; rm -rf ${home}/* /mnt/glusterfs/hpcha-web/templates/*/*`);
   const admin = await administrator(site.config, `${site.net}.100`);
   kim = await person(admin, {name: 'kim', role: 'operator', unix: 'kim'});
   lee = await person(admin, {name: 'lee', role: 'admin', unix: 'lee'});

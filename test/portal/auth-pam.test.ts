@@ -105,7 +105,8 @@ describe('a sign-in through PAM', () => {
     const admin = auth.newBrowser();
     await admin.login('chief', chiefsPassword);
     const {setupCode} = (await admin.ask('POST', `/users/${(await auth.users.byName('lee'))?.id}/setup-code`)).body;
-    const {ticket, key} = (await browser.ask('POST', '/second-factor/start', {name: 'lee', password, code: setupCode})).body;
+    const {ticket, key} = (await browser.ask('POST', '/second-factor/start', {name: 'lee', password, code: setupCode}))
+      .body;
     await browser.ask('POST', '/second-factor/confirm', {ticket, code: appCode(String(key), auth.now())});
     expect((await login()).code).toBe('second-factor-needed');
     const code = appCode(String(key), auth.now() + 30_000);

@@ -75,10 +75,12 @@ export function appSteps(snapshot: Snapshot, config: ClusterConfig): readonly St
 
 function appDirectorySteps(on: HostName, config: ClusterConfig): readonly Step[] {
   const paths = appDirectories(appsParent(config));
-  if (siteMountOf(config, paths.root) === undefined)
-    return Object.values(paths).map((path) =>
-      directoryStep(directoriesStage, on, path, path === paths.templates ? '1777' : '0755'),
-    );
-  const operation = idempotentProgram('apps/site-directories', 'create', paths.apps, paths.templates, paths.nodes);
-  return [step({stage: directoriesStage, on, title: t('create the directory {path}', {path: paths.root}), operation})];
+  const create = (path: string, operation: Step['operation']): Step =>
+    step({stage: directoriesStage, on, title: t('create the directory {path}', {path}), operation});
+  return [
+    ...(siteMountOf(config, paths.root) === undefined
+      ? [paths.root, paths.apps, paths.nodes].map((path) => directoryStep(directoriesStage, on, path, '0755'))
+      : [create(paths.root, idempotentProgram('apps/site-directories', 'create', paths.apps, paths.nodes))]),
+    create(paths.templates, idempotentProgram('apps/template-directories', 'apply', paths.templates)),
+  ];
 }

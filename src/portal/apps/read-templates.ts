@@ -1,16 +1,16 @@
-// Reads the templates that one user may see. Every user can write to their directory, so a bad file affects only
-// itself, and the work for one request is limited.
+// Reads the templates that one user may see. Users write these files, so a bad one affects only itself, and the work
+// for one request is limited.
 
 import type {Stats} from 'node:fs';
 import {lstat} from 'node:fs/promises';
-import {join} from 'node:path';
 import {asPhrase, concat, fillPlaceholders, type Message, type Params, type Text} from '../../base/core/message.ts';
 import {systemCode} from '../../base/core/system-code.ts';
 import {fieldRules} from '../../base/text/web/field-rules.ts';
 import {templateLimits} from '../../base/text/web/template-limits.ts';
 import {type App, validateApp} from '../../engine/config/app-schema.ts';
+import {filesOfTemplate, listTemplateFiles, maxEntriesPerOwner, offeredId} from './template-files.ts';
 import {disguiseFault, shapeFault, type TemplateFault} from './template-rules.ts';
-import {listUserDirectory, readUserFile} from './user-files.ts';
+import {readUserFile} from './user-files.ts';
 
 export type SkippedFile = {readonly file: string; readonly fault: Text};
 export type StoredTemplate = {readonly id: string; readonly app: App; readonly facts: Stats};
@@ -20,7 +20,6 @@ type Candidate = {readonly id: string; readonly file: string; readonly facts: St
 
 export const maxAppBytes = 64 * 1024;
 export const tooLarge = '> 64 KiB';
-const maxDirectoryEntries = 10_000;
 const maxPerOwner = 200;
 /** These keep the catalogue well below the size limit of the helper's response. */
 const maxTemplates = 1000;
@@ -28,20 +27,21 @@ const maxTotalBytes = 4 * 1024 * 1024;
 
 /** `uid` is that of the reader. With `onlyId`, the directory is not listed, so no other file can interfere. */
 export async function readTemplates(folder: string, uid: number, onlyId?: string): Promise<Templates> {
-  const {names, isComplete} =
+  const {files, isOwnComplete} =
     onlyId === undefined
-      ? await listUserDirectory(folder, maxDirectoryEntries)
-      : {names: [`${onlyId}.json`], isComplete: true};
+      ? await listTemplateFiles(folder, uid)
+      : {files: filesOfTemplate(folder, onlyId, uid), isOwnComplete: true};
   const skipped: SkippedFile[] = [];
-  if (!isComplete) skipped.push({file: `${folder}/*`, fault: phrase(templateLimits.entries, {maxDirectoryEntries})});
+  if (!isOwnComplete)
+    skipped.push({file: `${folder}/${uid}/*`, fault: phrase(templateLimits.entries, {maxEntriesPerOwner})});
   const candidates: Candidate[] = [];
-  for (const name of names) {
-    const [file, id] = [join(folder, name), /^([0-9a-f]{16})\.json$/.exec(name)?.[1]];
+  for (const file of files) {
+    const id = /\/([0-9a-f]{16})\.json$/.exec(file)?.[1];
     if (id === undefined) continue;
     const facts = await lstat(file).catch(storageError);
     if (typeof facts !== 'string') {
-      if (facts.isFile() && isMeantFor(uid, facts)) candidates.push({id, file, facts});
-    } else if (facts !== 'ENOENT') skipped.push({file, fault: facts});
+      if (facts.isFile() && isMeantFor(uid, facts)) candidates.push({id: offeredId(id, facts, uid), file, facts});
+    } else if (facts !== 'ENOENT' && facts !== 'EACCES') skipped.push({file, fault: facts});
   }
   const {admitted, left} = withinLimits(candidates, uid);
   if (left[0] !== undefined) {

@@ -1,8 +1,9 @@
 // Sessions and templates through the real service, helper and session program, on this machine and without Slurm.
 
 import {execFileSync} from 'node:child_process';
+import {X509Certificate} from 'node:crypto';
 import {once} from 'node:events';
-import {chmodSync, cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync} from 'node:fs';
+import {cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync} from 'node:fs';
 import {request} from 'node:http';
 import {dirname, join} from 'node:path';
 import {json} from 'node:stream/consumers';
@@ -11,6 +12,7 @@ import {WebSocket} from 'ws';
 import {programText} from '../../../src/assets.ts';
 import {appDirectories} from '../../../src/base/core/web/apps.ts';
 import {appsSchema} from '../../../src/engine/config/app-schema.ts';
+import {createSessionCertificate} from '../../../src/portal/apps/session-certificate.ts';
 import {openTunnel} from '../../../src/portal/apps/tunnel.ts';
 import {makeRegisterJobs} from '../../../src/portal/jobs/register-jobs.ts';
 import type {Claims} from '../../../src/portal/session/verify-token.ts';
@@ -90,7 +92,6 @@ describe.runIf(asRoot)('apps', {timeout: 60_000}, () => {
       },
     });
     for (const folder of Object.values(appDirectories(site.mount))) mkdirSync(folder);
-    chmodSync(appDirectories(site.mount).templates, 0o1777);
     base = await site.service.app.listen({host: '127.0.0.1', port: 0});
   });
   afterAll(() => site.close());
@@ -124,9 +125,13 @@ describe.runIf(asRoot)('apps', {timeout: 60_000}, () => {
     ] as const)
       expect(viewer).toMatchObject({text: '', end: expect.stringContaining(why)});
     const file = (name: string) => readFileSync(`${site.home('oper')}/.hpcha-sessions/${id}/${name}`, 'utf8');
-    await expect(
-      openTunnel({...JSON.parse(file('state.json')), host: '127.0.0.1', secret: 'guessed'}, 'end'),
-    ).rejects.toThrow('is not responding');
+    const route = {...JSON.parse(file('state.json')), host: '127.0.0.1', secret: file('secret')};
+    const fingerprint = new X509Certificate(file('tls.pem')).fingerprint256;
+    for (const wrong of [{fingerprint, secret: 'guessed'}, {fingerprint: 'another'}])
+      await expect(openTunnel({...route, ...wrong}, 'end')).rejects.toThrow('is not responding');
+    const tunnel = await openTunnel({...route, fingerprint});
+    expect(tunnel).toMatchObject({encrypted: true});
+    tunnel.destroy();
     const listed = await call('oper', 'GET', 'sessions');
     expect(listed).toMatchObject([{state: 'running'}]);
     expect(site.helper.journal() + JSON.stringify(listed) + file('log')).not.toContain(file('secret'));
@@ -176,6 +181,7 @@ describe.runIf(asRoot)('apps', {timeout: 60_000}, () => {
     const folder = `${site.home('bob')}/.hpcha-sessions/0123456789abcdef`;
     mkdirSync(folder, {recursive: true, mode: 0o700});
     cpSync(join(import.meta.dirname, 'session-1'), folder, {recursive: true});
+    writeFileSync(`${folder}/tls.pem`, await createSessionCertificate());
     execFileSync('python3', ['-c', programText('apps/session.py'), folder], {
       env: {PATH: '/usr/bin:/bin', SLURMD_NODENAME: 'server1'},
     });
@@ -189,15 +195,16 @@ describe.runIf(asRoot)('apps', {timeout: 60_000}, () => {
     const save = (who: Who, script: string, group: string | null = null) =>
       call(who, 'PUT', `templates/${id}`, {template: {title: '<b>', script, fields: {mesh: {type: 'file'}}}, group});
     const folders = appDirectories(site.mount);
-    execFileSync('mkfifo', [`${folders.templates}/${'b'.repeat(16)}.json`]);
-    symlinkSync(`${id}.json`, `${folders.templates}/${'c'.repeat(16)}.json`);
+    await call('alice', 'GET', 'apps');
+    execFileSync('mkfifo', [`${folders.templates}/${uids.alice}/${'b'.repeat(16)}.json`]);
+    symlinkSync(`${id}.json`, `${folders.templates}/${uids.alice}/${'c'.repeat(16)}.json`);
     writeFileSync(`${folders.apps}/typo.yaml`, 'title: a');
     expect(await save('alice', 'if true')).toEqual(refusal('script-syntax'));
     expect(await save('alice', '#!/usr/bin/python3\n1')).toEqual(refusal('template-not-shell'));
     expect(await save('alice', 'true', 'root')).toEqual(refusal('input-invalid'));
     expect(await save('alice', 'true')).toBeNull();
-    expect(await save('bob', 'false')).toEqual(refusal('template-foreign'));
-    expect(await call('bob', 'DELETE', `templates/${id}`)).toEqual(refusal('template-foreign'));
+    expect(await save('bob', 'false')).toBeNull();
+    expect(await call('bob', 'DELETE', `templates/${id}`)).toBeNull();
     expect([await offer('bob', id), await offer('alice', 'c'.repeat(16))]).toEqual([undefined, undefined]);
     expect((await call('alice', 'GET', 'apps')).broken).toMatchObject([{fault: expect.stringMatching(/^script:/)}]);
     const launch = {version: (await offer('alice', id)).version, values: {mesh: '/nowhere'}};

@@ -1,10 +1,22 @@
 // Files that users can write to the shared volume: a bad one affects only itself, and none can cost unbounded work.
 
-import {execFileSync} from 'node:child_process';
-import {chmodSync, chownSync, mkdirSync, readdirSync, rmSync, truncateSync, writeFileSync} from 'node:fs';
+import {execFileSync, spawnSync} from 'node:child_process';
+import {
+  chmodSync,
+  chownSync,
+  mkdirSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  statSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs';
+import {dirname} from 'node:path';
 import {afterAll, beforeAll, beforeEach, describe, expect, it} from 'vitest';
 import {listApps} from '../../../browser/shared/api/apps.ts';
 import {parseResponse} from '../../../browser/shared/api/schema.ts';
+import {programText} from '../../../src/assets.ts';
 import {appDirectories} from '../../../src/base/core/web/apps.ts';
 import {appsSchema} from '../../../src/engine/config/app-schema.ts';
 import {makeRegisterJobs} from '../../../src/portal/jobs/register-jobs.ts';
@@ -14,6 +26,7 @@ const good = {title: 'Good', script: 'true'};
 /** The YAML parser reports depth alone as an error. It throws only when a further line closes all the levels. */
 const deepYaml = `${'- '.repeat(30_000)}a\nb: c`;
 const idOf = (number: number): string => number.toString(16).padStart(16, '0');
+const foreignId = (owner: Who, number: number): string => `${uids[owner]}-${idOf(number)}`;
 const keys = (count: number) => Object.fromEntries(Array.from({length: count}, (_, index) => [`a${index}`, {}]));
 
 describe.runIf(asRoot)('files that users write', () => {
@@ -31,7 +44,10 @@ describe.runIf(asRoot)('files that users write', () => {
   };
   /** Writes a template that is shared with the group of Alice. */
   const plant = (owner: Who, number: number, content: string | object): string => {
-    const file = `${templates}/${idOf(number)}.json`;
+    const folder = `${templates}/${uids[owner]}`;
+    mkdirSync(folder, {recursive: true, mode: 0o755});
+    chownSync(folder, uids[owner], uids[owner]);
+    const file = `${folder}/${idOf(number)}.json`;
     writeFileSync(file, typeof content === 'string' ? content : JSON.stringify(content));
     chownSync(file, uids[owner], uids.alice);
     chmodSync(file, 0o644);
@@ -45,10 +61,10 @@ describe.runIf(asRoot)('files that users write', () => {
     });
     for (const folder of Object.values(appDirectories(site.mount))) mkdirSync(folder);
     templates = appDirectories(site.mount).templates;
-    chmodSync(templates, 0o1777);
   }, 120_000);
   beforeEach(() => {
-    for (const name of readdirSync(templates)) rmSync(`${templates}/${name}`);
+    for (const uid of readdirSync(templates))
+      for (const name of readdirSync(`${templates}/${uid}`)) rmSync(`${templates}/${uid}/${name}`);
   });
   afterAll(() => site.close());
 
@@ -62,7 +78,7 @@ describe.runIf(asRoot)('files that users write', () => {
   ])('skips a template with %s, and names it only to its owner', async (_name, content) => {
     const file = plant('bob', 1, content);
     plant('bob', 2, good);
-    expect(await catalogueOf('alice')).toEqual({ids: ['shell', idOf(2)], broken: []});
+    expect(await catalogueOf('alice')).toEqual({ids: ['shell', foreignId('bob', 2)], broken: []});
     expect(await catalogueOf('bob')).toEqual({
       ids: ['shell', idOf(2)],
       broken: [{file, fault: expect.stringMatching(/^.{1,300}$/s)}],
@@ -81,16 +97,34 @@ describe.runIf(asRoot)('files that users write', () => {
     plant('oper', 999, good);
     const {ids, broken} = await catalogueOf('alice');
     expect(ids).toHaveLength(1 + 200 + 1);
-    expect(ids).toContain(idOf(999));
-    expect(broken).toEqual([{file: `${templates}/${idOf(201)}.json (+49)`, fault: expect.stringContaining('200')}]);
+    expect(ids).toContain(foreignId('oper', 999));
+    expect(broken).toEqual([
+      {file: `${templates}/${uids.bob}/${idOf(201)}.json (+49)`, fault: expect.stringContaining('200')},
+    ]);
   });
 
-  it('stops reading a flooded directory, reports it and still offers the apps of the site', async () => {
-    for (let number = 0; number <= 10_000; number += 1) writeFileSync(`${templates}/junk-${number}`, '');
-    expect(await catalogueOf('alice')).toEqual({
-      ids: ['shell'],
-      broken: [{file: expect.stringContaining(templates), fault: expect.stringContaining('10000')}],
-    });
+  it("lists every other user's templates although one user floods the directory or copies an ID", async () => {
+    plant('oper', 1, good);
+    const flooded = dirname(plant('bob', 1, good));
+    for (let number = 0; number <= 10_000; number += 1) writeFileSync(`${flooded}/junk-${number}`, '');
+    expect(await call('alice', 'PUT', `templates/${idOf(1)}`, {template: good})).toBeNull();
+    const {ids, broken} = await catalogueOf('alice');
+    expect(ids).toEqual(expect.arrayContaining([idOf(1), foreignId('oper', 1)]));
+    expect(broken).toEqual([]);
+    expect((await catalogueOf('bob')).broken).toMatchObject([{file: `${flooded}/*`}]);
+  });
+
+  it('keeps the templates that an earlier version stored in the common directory, and closes that directory', async () => {
+    const file = `${templates}/${idOf(7)}.json`;
+    renameSync(plant('bob', 7, good), file);
+    chmodSync(templates, 0o1777);
+    const run = (mode: string) =>
+      spawnSync('sh', ['-c', programText('apps/template-directories.sh'), 'sh', mode, templates]).status;
+    expect([run('check'), run('apply'), run('check')]).toEqual([1, 0, 0]);
+    expect(statSync(templates).mode & 0o7777).toBe(0o755);
+    expect((await catalogueOf('alice')).ids).toEqual(['shell', foreignId('bob', 7)]);
+    expect(await call('bob', 'DELETE', `templates/${idOf(7)}`)).toBeNull();
+    expect((await catalogueOf('bob')).ids).toEqual(['shell']);
   });
 
   it.each([
@@ -103,7 +137,9 @@ describe.runIf(asRoot)('files that users write', () => {
     expect(await call('bob', 'PUT', `templates/${idOf(1)}`, {template})).toMatchObject({error: {field}});
     plant('bob', 1, template);
     expect((await catalogueOf('alice')).ids).toEqual(['shell']);
-    expect(await call('alice', 'POST', `apps/${idOf(1)}`, {version: ''})).toMatchObject({error: {code: 'app-unknown'}});
+    expect(await call('alice', 'POST', `apps/${foreignId('bob', 1)}`, {version: ''})).toMatchObject({
+      error: {code: 'app-unknown'},
+    });
     // The owner keeps it, in order to correct it.
     expect((await catalogueOf('bob')).ids).toEqual(['shell', idOf(1)]);
   });

@@ -7,12 +7,12 @@ import type {Pam} from '../../../src/portal/auth/pam/helper-client.ts';
 import {makePasswords, type Passwords} from '../../../src/portal/auth/passwords.ts';
 import {registerAuthWith} from '../../../src/portal/auth/register-auth.ts';
 import type {User} from '../../../src/portal/auth/user.ts';
+import {sessionIdIn} from '../../../src/portal/round-trip/visitor.ts';
+import {csrfTokenOf} from '../../../src/portal/session/cookies.ts';
 import type {WebSettings} from '../../../src/portal/settings.ts';
 import {memorySecondFactors, noPam} from './memory-sign-in.ts';
 import {memoryAttempts, memorySessions, memoryUsers, newUser} from './memory-stores.ts';
 import {makeTestKey, makeTestService, testNow, testOrigin} from './test-service.ts';
-import {sessionIdIn} from '../../../src/portal/round-trip/visitor.ts';
-import {csrfTokenOf} from '../../../src/portal/session/cookies.ts';
 
 export const kimsPassword = 'correct horse battery staple';
 export const chiefsPassword = 'another long password 1';

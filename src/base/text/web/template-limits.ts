@@ -4,8 +4,8 @@ import type {Messages} from '../../core/message.ts';
 
 export const templateLimits = {
   entries: {
-    en: 'only the first {maxDirectoryEntries} files of the directory are read. Ask an administrator to delete unused ones.',
-    ko: '디렉터리의 파일을 {maxDirectoryEntries}개까지만 읽습니다. 관리자에게 사용하지 않는 파일의 삭제를 요청하세요.',
+    en: 'only the first {maxEntriesPerOwner} files of the directory are read. Delete unused ones.',
+    ko: '디렉터리의 파일을 {maxEntriesPerOwner}개까지만 읽습니다. 사용하지 않는 파일을 삭제하세요.',
   },
   count: {
     en: 'the list is limited to {maxPerOwner} templates per owner, and to {maxTemplates} templates or {mebibytes} MiB in total. Delete unused templates.',

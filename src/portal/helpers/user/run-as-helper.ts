@@ -6,6 +6,7 @@ import {HpchaError} from '../../../base/core/error.ts';
 import {stdioStream} from '../../../base/system/json-lines.ts';
 import {handleAppRequest} from '../../apps/launch.ts';
 import {isAppRequest} from '../../apps/requests.ts';
+import {createOwnerFolder} from '../../apps/template-files.ts';
 import {rootsOf} from '../../files/path-rules.ts';
 import {makeVerifyToken} from '../../session/verify-token.ts';
 import {loadWebSettings, settingsPath, type WebSettings} from '../../settings.ts';
@@ -111,7 +112,10 @@ export async function serveAs(options: AsHelperOptions): Promise<number> {
   await serveConnection(wire, {
     verify: makeVerifyToken({tokenKey: settings.tokenKey, cluster: settings.cluster, now}),
     lookUp: options.lookUp ?? ((name) => lookUpAccount(name, now())),
-    prepare: (account) => ensureFirstRoot(locationOf(carry, account.name), account),
+    prepare: async (account) => {
+      await ensureFirstRoot(locationOf(carry, account.name), account);
+      await createOwnerFolder(settings, account);
+    },
     drop: dropPrivileges,
     carry: createHandler(carry),
     // A synchronous write, because the process may exit immediately afterwards.
