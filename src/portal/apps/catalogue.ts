@@ -2,7 +2,6 @@
 // decides who sees them.
 
 import {hash} from 'node:crypto';
-import {lstat, rm} from 'node:fs/promises';
 import {join} from 'node:path';
 import {programText} from '../../assets.ts';
 import {readScript} from '../../base/core/slurm/jobs.ts';
@@ -10,7 +9,6 @@ import {includesRole} from '../../base/core/web/accounts.ts';
 import {offersPages} from '../../base/core/web/app-isolation.ts';
 import {appDirectories} from '../../base/core/web/apps.ts';
 import {runProcess} from '../../base/system/run-process.ts';
-import {writeDurably} from '../../base/system/write-durably.ts';
 import {t} from '../../base/text/phrases.ts';
 import {type App, appNameSchema, parseApp} from '../../engine/config/app-schema.ts';
 import {cleanText} from '../../engine/transport/output.ts';
@@ -23,7 +21,8 @@ import {isShellScript, scriptOf, slurmOptionsOf} from './form.ts';
 import {maxAppBytes, readTemplates, type SkippedFile, tooLarge} from './read-templates.ts';
 import type {AppUser} from './requests.ts';
 import {disguiseFault, shapeFault} from './template-rules.ts';
-import {ifAbsent, listUserDirectory, readUserFile} from './user-files.ts';
+import {listUserDirectory, readUserFile} from './user-files.ts';
+import {writeTemplate} from './write-templates.ts';
 
 export type OfferedTemplate = {
   readonly id: string;
@@ -103,14 +102,6 @@ export function ownGroups(): Promise<ReadonlyMap<number, string>> {
   return namesOf('group', process.getgroups?.() ?? []);
 }
 
-/** Throws `template-foreign`. */
-async function ownTemplate({settings, account}: AppUser, id: string): Promise<string> {
-  const file = join(appDirectories(settings.files.appsParent ?? settings.files.mount).templates, `${id}.json`);
-  if (((await lstat(file).catch(ifAbsent))?.uid ?? account.uid) !== account.uid)
-    throw new WebRefusal('template-foreign');
-  return file;
-}
-
 /** Throws `script-syntax`, `template-not-shell`, `template-foreign`, `input-invalid`. */
 export async function saveTemplate(user: AppUser, {id, template, group}: AsRequestOf<'template-save'>): Promise<null> {
   const fault = shapeFault(template) ?? disguiseFault(template);
@@ -128,13 +119,7 @@ export async function saveTemplate(user: AppUser, {id, template, group}: AsReque
   const gid = group === null ? user.account.gid : [...groups].find(([, name]) => name === group)?.[0];
   if (gid === undefined)
     throw new WebRefusal('input-invalid', {field: 'group', rule: 'one-of', values: [...groups.values()].join(', ')});
-  const file = await ownTemplate(user, id);
-  await writeDurably(file, JSON.stringify(template), {mode: group === null ? 0o600 : 0o640, gid});
-  return null;
-}
-
-export async function removeTemplate(user: AppUser, id: string): Promise<null> {
-  await rm(await ownTemplate(user, id), {force: true});
+  await writeTemplate(user, id, JSON.stringify(template), group === null ? null : gid);
   return null;
 }
 

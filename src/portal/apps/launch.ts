@@ -17,11 +17,12 @@ import type {AsRequestOf} from '../helpers/user/protocol.ts';
 import type {SubmitOptions} from '../jobs/job.ts';
 import {runnerOf, runSlurm, slurmRefusal} from '../jobs/run-slurm.ts';
 import {submitArgs} from '../jobs/sbatch-options.ts';
-import {namesOf, ownGroups, readCatalogue, removeTemplate, saveTemplate, templateOfJob} from './catalogue.ts';
+import {namesOf, ownGroups, readCatalogue, saveTemplate, templateOfJob} from './catalogue.ts';
 import {scriptOf, slurmOptionsOf, titleOf, valuesOf} from './form.ts';
 import type {AppRequest, AppUser} from './requests.ts';
 import {endSession, extendSession, listSessions, routeOf, startSession, unlessSlurmIsDown} from './sessions.ts';
 import {ifAbsent} from './user-files.ts';
+import {removeTemplate} from './write-templates.ts';
 
 type AppsDeps = Pick<AppUser, 'account' | 'role' | 'settings'> & {
   readonly place: Location;
