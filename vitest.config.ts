@@ -119,7 +119,7 @@ export default defineConfig({
         test: {name: 'chaos', include: ['test/lab/chaos/**/*.test.ts'], ...onLab, testTimeout: 1_800_000},
       },
       {
-        // On the same cluster, after all others: it replaces and deletes the controllers.
+        // A shard of the long run on such a cluster. It replaces and deletes the controllers.
         extends: true,
         test: {name: 'lifecycle', include: ['test/lab/lifecycle/**/*.test.ts'], ...onLab, testTimeout: 1_200_000},
       },

@@ -22,7 +22,8 @@ import {
   resultsReport,
   type ShardResult,
 } from './test/shard-results.ts';
-import {longProjects, type Shard} from './test/shards.ts';
+import {longProjects, type Shard, usesSharedLab} from './test/shards.ts';
+import {SharedLab} from './test/shared-lab.ts';
 import {type SkippedTest, skippedList, skipsAsFailures} from './test/skipped-tests.ts';
 import {addFailures, check, run, say, secondsSinceStart, type Tally} from './test/step.ts';
 import {type Report, type Timed, vitest} from './test/vitest.ts';
@@ -69,12 +70,15 @@ if (options.list) {
   if (postponed.length > 0) process.stderr.write(`${notRunLine(postponed)}\n`);
   process.exit(0);
 }
-if (options.changed && shards.length === 0) {
+if (long && options.changed && shards.length === 0) {
   process.stdout.write('The change reaches no long test.\n0 passed, 0 failed\n');
   process.exit(0);
 }
 /** The build comes first, so this is what the shards test. */
-const builtCommit = long ? execFileSync('git', ['describe', '--always', '--dirty'], {encoding: 'utf8'}).trim() : '';
+const runsShards = long || options.withChanged;
+const builtCommit = runsShards
+  ? execFileSync('git', ['describe', '--always', '--dirty'], {encoding: 'utf8'}).trim()
+  : '';
 
 const shardResults: string[] = [];
 const tally: Tally = {passed: 0, failed: 0, failures: []};
@@ -90,8 +94,8 @@ const busySeconds = (): number =>
   cpus().reduce((sum, {times}) => sum + times.user + times.nice + times.sys + times.irq, 0) / 1000;
 const busyBefore = busySeconds();
 
-const onDeployedLab = ['cluster', 'chaos', 'lifecycle'];
-const labProjects = long ? [...longProjects, 'long'] : onDeployedLab;
+const onDeployedLab = ['cluster', 'chaos'];
+const labProjects = [...(long ? [] : onDeployedLab), ...(runsShards ? [...longProjects, 'long'] : [])];
 const isSelected = (name: string): boolean =>
   only.length === 0 || only.includes(name) || (only.includes('lab') && labProjects.includes(name));
 
@@ -101,7 +105,7 @@ const maxRetriedFiles = 6;
 /** Each lane has its own state directory, because `runs list` and the limit of 50 runs apply to a whole directory. */
 const states = mkdtempSync(join(tmpdir(), 'hpcha-test-state-'));
 
-/** Three projects share one deployed lab, so this script takes it down instead of the projects. */
+/** Two projects share one deployed lab, so this script takes it down instead of the projects. */
 function environmentOf(name: string): NodeJS.ProcessEnv {
   if (onDeployedLab.includes(name)) return {HPCHA_KEEP_LAB: '1', XDG_STATE_HOME: join(states, 'cluster')};
   return longProjects.includes(name) ? {XDG_STATE_HOME: join(states, name)} : {};
@@ -195,9 +199,7 @@ async function sharedLabProjects(): Promise<void> {
   await wipe(labName);
   await project('cluster');
   await project('chaos');
-  // The lifecycle project deletes the controllers of the shared lab, so the retries come first.
   await retryFailedFiles();
-  await project('lifecycle');
   await wipe(labName);
 }
 
@@ -221,13 +223,38 @@ async function shortRun(): Promise<void> {
   };
   await Promise.all([withoutLab(), packages()]);
   await retryFailedFiles();
-  if ((await executableBuilt) && (await labPossible)) await sharedLabProjects();
+  if (!((await executableBuilt) && (await labPossible))) return;
+  await sharedLabProjects();
+  if (options.withChanged) await runShards();
+}
+
+const sharedLab = new SharedLab();
+
+async function runOnSharedLab(shard: Shard): Promise<void> {
+  const env = {...shard.env, HPCHA_KEEP_LAB: '1', XDG_STATE_HOME: mkdtempSync(join(states, 'shard-'))};
+  const failedBefore = tally.failed;
+  await sharedLab.provide();
+  await project(shard.project, shard.files, env);
+  if (toRetry.size > 0) {
+    sharedLab.spoil();
+    await sharedLab.provide();
+    await retryFailedFiles(env);
+  }
+  if (!shard.leavesLabIntact || tally.failed > failedBefore) sharedLab.spoil();
+}
+
+async function runOnOwnLab(shard: Shard): Promise<void> {
+  await sharedLab.park();
+  const env = {...shard.env, HPCHA_KEEP_LAB: '1'};
+  await project(shard.project, shard.files, env);
+  await retryFailedFiles(env);
 }
 
 async function runShard(shard: Shard): Promise<void> {
   const [failedBefore, unsteadyBefore, start] = [tally.failed, unsteady.length, performance.now()];
-  await project(shard.project, shard.files, shard.env);
-  await retryFailedFiles(shard.env);
+  await (usesSharedLab(shard) ? runOnSharedLab(shard) : runOnOwnLab(shard)).catch((thrown: unknown) =>
+    addFailures(tally, {passed: 0, failed: 1, failures: [{place: shard.name, message: String(thrown)}]}),
+  );
   const result: ShardResult = {
     outcome: tally.failed > failedBefore ? 'failed' : unsteady.length > unsteadyBefore ? 'unsteady' : 'passed',
     minutes: Math.ceil((performance.now() - start) / 60_000),
@@ -244,13 +271,17 @@ async function runShard(shard: Shard): Promise<void> {
 
 async function longRun(): Promise<void> {
   if (!options.isPartial) await checks();
-  if (!(labProjects.some(isSelected) && (await packaged(['executable'])) && (await labIsPossible()))) return;
+  if (labProjects.some(isSelected) && (await packaged(['executable'])) && (await labIsPossible())) await runShards();
+}
+
+async function runShards(): Promise<void> {
   const results = readResults();
   const postponed: Shard[] = [];
   for (const shard of shards.filter(({project}) => isSelected(project))) {
     if (secondsSinceStart() / 60 + expectedMinutes(shard, results) <= options.minutes) await runShard(shard);
     else postponed.push(shard);
   }
+  await sharedLab.remove();
   if (postponed.length > 0) shardResults.push(notRunLine(postponed));
 }
 
@@ -264,7 +295,7 @@ say(`done; ${cpus().length} CPUs were busy for ${Math.round(busySeconds() - busy
 process.stdout.write('\nThe 20 slowest tests:\n');
 for (const {file, title, tookMs} of times.sort((a, b) => b.tookMs - a.tookMs).slice(0, 20))
   process.stdout.write(`${(tookMs / 1000).toFixed(1).padStart(7)} s  ${file}: ${title}\n`);
-if (long) process.stdout.write(`\n${shardResults.join('\n')}\n`);
+if (runsShards) process.stdout.write(`\n${shardResults.join('\n')}\n`);
 process.stdout.write(skippedList(skipped, process.getuid?.() === 0));
 if (inCi) addFailures(tally, {passed: 0, failed: skipped.length, failures: [...skipsAsFailures(skipped)]});
 process.stdout.write(failureList('UNSTEADY, passed at the second try only', unsteady));

@@ -11,6 +11,8 @@ export type Coverage = {
   readonly also?: readonly Area[];
   /** The file would take too long, so it divides its cases among this many shards (test/long/support/parts.ts). */
   readonly parts?: number;
+  /** It leaves the shared lab as it found it, so the next shard needs no restore. */
+  readonly leavesLabIntact?: true;
   /** A run of the whole suite takes only one shard of each rotation. */
   readonly rotation?: 'platform' | 'release' | 'load';
 };
@@ -25,29 +27,30 @@ export const coverage: Readonly<Record<string, Coverage>> = {
   'chaos-scenarios': {minutes: 14, subjects: ['chaos'], also: ['supervisor', 'galera', 'volume'], parts: 3},
   'chaos-site-storage': {minutes: 17, subjects: ['siteStorage'], also: ['chaos', 'supervisor']},
   'cluster-in-use': {minutes: 9, subjects: ['slurm'], also: ['health', 'diagnosis']},
-  'cluster-test': {minutes: 7, subjects: ['selfTest'], also: ['runner']},
+  'cluster-test': {minutes: 7, subjects: ['selfTest'], also: ['runner'], leavesLabIntact: true},
   'cpu-priority': {minutes: 2, subjects: ['hosts']},
   'daily-work': {minutes: 7, subjects: ['console'], also: ['slurm']},
   deadlines: {minutes: 10, subjects: ['runner', 'drills', 'diagnosis'], also: ['vip', 'portal']},
   'degraded-start': {minutes: 12, subjects: ['maintenance'], also: ['galera', 'volume']},
   'disaster-recovery': {minutes: 11, subjects: ['backup'], also: ['setup']},
   drills: {minutes: 22, subjects: ['drills'], also: ['vip', 'redis', 'galera', 'volume'], parts: 3},
-  'duplicate-vip': {minutes: 2, subjects: ['vip']},
+  'duplicate-vip': {minutes: 2, subjects: ['vip'], leavesLabIntact: true},
   'failed-disk': {minutes: 4, subjects: ['supervisor'], also: ['volume']},
   'failure-during-maintenance': {minutes: 9, subjects: ['maintenance'], also: ['galera', 'volume']},
   faults: {minutes: 3, subjects: ['setup', 'runner', 'hosts']},
-  'frozen-nginx': {minutes: 2, subjects: ['vip'], also: ['portal']},
+  'frozen-nginx': {minutes: 2, subjects: ['vip'], also: ['portal'], leavesLabIntact: true},
   'further-outages': {minutes: 14, subjects: ['health'], also: ['diagnosis']},
   'galera-automatic-recovery': {minutes: 17, subjects: ['galera']},
   'galera-comparison': {minutes: 6, subjects: ['galera']},
   'galera-recovery': {minutes: 10, subjects: ['galera']},
   'galera-stall': {minutes: 6, subjects: ['galera'], also: ['maintenance']},
-  'galera-view-change': {minutes: 3, subjects: ['galera']},
+  'galera-view-change': {minutes: 3, subjects: ['galera'], leavesLabIntact: true},
   'gluster-faults': {minutes: 17, subjects: ['volume']},
   'gluster-repair': {minutes: 13, subjects: ['volume']},
   'gluster-tls': {minutes: 7, subjects: ['hosts'], also: ['volume'], rotation: 'platform'},
   'healthy-under-load': {minutes: 23, subjects: ['diagnosis', 'health'], rotation: 'load'},
   'ldap-sign-in': {minutes: 3, subjects: ['signIn']},
+  lifecycle: {minutes: 7, subjects: ['members', 'backup'], also: ['setup', 'supervisor', 'volume', 'galera']},
   login: {minutes: 8, subjects: ['hosts'], also: ['vip', 'slurm']},
   'lost-majority': {minutes: 12, subjects: ['members'], also: ['supervisor', 'volume', 'galera']},
   machines: {minutes: 3, subjects: ['runner', 'lab'], also: ['upgrade', 'diagnosis']},
@@ -80,7 +83,7 @@ export const coverage: Readonly<Record<string, Coverage>> = {
   'site-storage-nfs': {minutes: 11, subjects: ['siteStorage'], rotation: 'platform'},
   'site-storage-restore': {minutes: 11, subjects: ['siteStorage'], also: ['backup', 'uninstall']},
   'site-storage-state': {minutes: 5, subjects: ['siteStorage'], also: ['slurm']},
-  'slurm-gate': {minutes: 3, subjects: ['supervisor']},
+  'slurm-gate': {minutes: 3, subjects: ['supervisor'], leavesLabIntact: true},
   'slurm-lease': {minutes: 7, subjects: ['supervisor'], also: ['slurm', 'members']},
   'slurm-under-load': {minutes: 22, subjects: ['supervisor'], rotation: 'load'},
   snapshots: {minutes: 10, subjects: ['backup'], also: ['volume']},
@@ -102,6 +105,6 @@ export const coverage: Readonly<Record<string, Coverage>> = {
   'web-browser': {minutes: 7, subjects: ['pages', 'portal']},
   'web-failover': {minutes: 7, subjects: ['portal', 'pages'], also: ['vip', 'redis']},
   'web-security': {minutes: 8, subjects: ['portal', 'signIn']},
-  'web-visit': {minutes: 5, subjects: ['portal', 'selfTest']},
-  'web-work': {minutes: 5, subjects: ['portal'], also: ['pages']},
+  'web-visit': {minutes: 5, subjects: ['portal', 'selfTest'], leavesLabIntact: true},
+  'web-work': {minutes: 5, subjects: ['portal'], also: ['pages'], leavesLabIntact: true},
 };

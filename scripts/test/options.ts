@@ -5,6 +5,8 @@ import {allShards, type Shard, shardsNamed, targetMinutes} from './shards.ts';
 
 export type TestOptions = {
   readonly long: boolean;
+  /** Whether `npm test` goes on with the shards that the change reaches. */
+  readonly withChanged: boolean;
   /** The parts of the suite to run. It is empty for all parts. */
   readonly only: readonly string[];
   readonly shards: readonly Shard[];
@@ -35,11 +37,12 @@ export function parseTestOptions(args: readonly string[]): TestOptions {
       remaining: {type: 'boolean', default: false},
       minutes: {type: 'string'},
       since: {type: 'string'},
+      'with-changed': {type: 'boolean', default: false},
       all: {type: 'boolean', default: false},
     },
   });
-  const {only, shard: names, list, results, remaining, since, all} = values;
-  const changed = positionals.includes('changed');
+  const {only, shard: names, list, results, remaining, since, all, 'with-changed': withChanged} = values;
+  const changed = positionals.includes('changed') || withChanged;
   if (since !== undefined && !changed) throw new Error('--since is an option of npm run test:changed.');
   const unknownWord = positionals.find((word) => word !== 'long' && word !== 'changed');
   if (unknownWord !== undefined) throw new Error(`Unexpected argument "${unknownWord}". Use --only= or --shard=.`);
@@ -53,6 +56,7 @@ export function parseTestOptions(args: readonly string[]): TestOptions {
   const rotates = names.length === 0 && !remaining && !changed && !all;
   return {
     long: positionals.length > 0,
+    withChanged,
     only,
     shards,
     isPartial,

@@ -1,5 +1,6 @@
-// The shards of the long suite. Each sets up its own lab, so they can run in any order and on different machines.
+// The shards of the long suite. They can run in any order and on different machines.
 
+import {globSync, readFileSync} from 'node:fs';
 import {type Coverage, coverage} from './coverage.ts';
 
 export type Shard = Omit<Coverage, 'parts'> & {
@@ -11,7 +12,7 @@ export type Shard = Omit<Coverage, 'parts'> & {
 };
 
 /** Each of these projects is one shard. */
-export const longProjects: readonly string[] = ['machines', 'faults', 'operations', 'deadlines'];
+export const longProjects: readonly string[] = ['machines', 'faults', 'operations', 'deadlines', 'lifecycle'];
 
 export const targetMinutes = 30;
 
@@ -31,4 +32,11 @@ export function allShards(): readonly Shard[] {
 /** The name of a divided file selects all of its parts. */
 export function shardsNamed(wanted: string): readonly Shard[] {
   return allShards().filter(({name}) => name === wanted || name.startsWith(`${wanted}:`));
+}
+
+/** Whether its tests call for the usual deployed cluster, and for no other lab. */
+export function usesSharedLab({files}: Shard): boolean {
+  const paths = files.flatMap((path) => (path.endsWith('/') ? globSync(`${path}*.test.ts`) : [path]));
+  const text = paths.map((path) => readFileSync(path, 'utf8')).join('\n');
+  return /\b(deployedLab|prepareChaosLab)\b/.test(text) && !/\bownLab\b/.test(text);
 }

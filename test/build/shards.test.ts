@@ -2,7 +2,7 @@
 
 import {existsSync, globSync, readFileSync} from 'node:fs';
 import {expect, test} from 'vitest';
-import {allShards, shardsNamed, targetMinutes} from '../../scripts/test/shards.ts';
+import {allShards, shardsNamed, targetMinutes, usesSharedLab} from '../../scripts/test/shards.ts';
 import {isInThisPart} from '../long/support/parts.ts';
 
 test.each(globSync('test/long/**/*.test.ts'))(
@@ -30,4 +30,13 @@ test.each([
   ['', []],
 ])('--shard=%s selects %j', (wanted, names) => {
   expect(shardsNamed(wanted).map(({name}) => name)).toEqual(names);
+});
+
+test('a shard starts from the shared lab only if it calls for that and no other', () => {
+  const shared = allShards()
+    .filter(usesSharedLab)
+    .map(({name}) => name);
+  expect(shared).toEqual(expect.arrayContaining(['operations', 'lifecycle', 'chaos-random', 'web-work']));
+  expect(shared.filter((name) => ['machines', 'faults', 'rotate', 'node-add'].includes(name))).toEqual([]);
+  expect(allShards().filter(({name, leavesLabIntact}) => leavesLabIntact && !shared.includes(name))).toEqual([]);
 });

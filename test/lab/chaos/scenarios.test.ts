@@ -1,4 +1,4 @@
-// The faults that once lost the job queue or left the cluster down. The long suite runs all scenarios.
+// One real power failure under load. The long suite runs all scenarios.
 
 import {beforeAll, it} from 'vitest';
 import {expectCampaignToPassOnSlowHost} from '../support/chaos.ts';
@@ -9,7 +9,5 @@ beforeAll(async () => {
   await deployedLab();
 });
 
-it.each(['flapping-link', 'partial-partition', 'power-failure'])(
-  'after the scenario %s nothing is lost and the cluster recovers without an operator',
-  (scenario) => expectCampaignToPassOnSlowHost(['--scenario', scenario, '--seed', '1']),
-);
+it('after a power failure nothing is lost and the cluster recovers without an operator', () =>
+  expectCampaignToPassOnSlowHost(['--scenario', 'power-failure', '--seed', '1']));

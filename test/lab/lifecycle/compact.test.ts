@@ -1,4 +1,4 @@
-// The riskiest operations in one short sequence. It runs last on the shared lab, because it deletes the controllers.
+// The riskiest operations in one short sequence. It deletes the controllers of the shared lab.
 
 import {readFileSync, rmSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';

@@ -36,11 +36,7 @@ export type DeployedLab = {
  */
 export async function deployedLab(): Promise<DeployedLab> {
   mkdirSync(cachePath, {recursive: true});
-  // A lab that HPCHA_TEST_LAB names keeps its own release and traits.
-  const traits = process.env['HPCHA_TEST_LAB'] === undefined ? ['--traits', 'quick'] : [];
-  const shape = ['--controllers', '3', '--compute', '1', '--release', labRelease, ...traits];
-  const up = await cli(['lab', 'up', '--install-host-packages', '--name', labName, ...shape], {timeoutMs: 900_000});
-  if (up.exitCode !== 0) throw new Error(`lab up: ${up.stderr}`);
+  await bringUp();
   const lab = await openLab(labName);
   const bare = (await lab.ssh('server1', 'test -e /var/lib/hpcha')).exitCode !== 0;
   if (bare || !existsSync(recordPath)) {
@@ -52,6 +48,14 @@ export async function deployedLab(): Promise<DeployedLab> {
   const deployment: Deployment = JSON.parse(readFileSync(recordPath, 'utf8'));
   await forgetTransitions(lab);
   return {lab, config: lab.config, deployment, status: await untilGreen(lab.config, 120_000)};
+}
+
+export async function bringUp(): Promise<void> {
+  // A lab that HPCHA_TEST_LAB names keeps its own release and traits.
+  const traits = process.env['HPCHA_TEST_LAB'] === undefined ? ['--traits', 'quick'] : [];
+  const shape = ['--controllers', '3', '--compute', '1', '--release', labRelease, ...traits];
+  const up = await cli(['lab', 'up', '--install-host-packages', '--name', labName, ...shape], {timeoutMs: 900_000});
+  if (up.exitCode !== 0) throw new Error(`lab up: ${up.stderr}`);
 }
 
 /** Clears the record of VIP moves, because earlier tests moved the VIP more often than a healthy cluster does. */

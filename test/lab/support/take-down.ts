@@ -8,11 +8,12 @@ import {cachePath, labName} from './deployed-lab.ts';
 import {saveJournals} from './journals.ts';
 import {machinesName} from './machines.ts';
 
-/** HPCHA_KEEP_LAB keeps the labs between runs. A lab that HPCHA_TEST_LAB names belongs to the developer. */
-const keeps = process.env['HPCHA_KEEP_LAB'] === '1' || process.env['HPCHA_TEST_LAB'] !== undefined;
+/** HPCHA_KEEP_LAB keeps the shared lab between runs. A lab that HPCHA_TEST_LAB names belongs to the developer. */
+const keeps = (name: string): boolean =>
+  (process.env['HPCHA_KEEP_LAB'] === '1' && name === labName) || process.env['HPCHA_TEST_LAB'] !== undefined;
 
 export async function wipe(name: string): Promise<void> {
-  if (keeps) return;
+  if (keeps(name)) return;
   if (name === labName) rmSync(cachePath, {recursive: true, force: true});
   await saveJournals(name);
   const root = labRoot(process.env);
