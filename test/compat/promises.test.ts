@@ -1,4 +1,5 @@
-// What scripts, files and clusters of release 7729b70 rely on: nothing of it may go or change its meaning.
+// What scripts, files and clusters rely on: the interface of version 0.1.0 (ed240231), and the data stored since
+// 7729b70.
 
 import {readFileSync} from 'node:fs';
 import {cp, mkdtemp, rm} from 'node:fs/promises';
@@ -22,16 +23,18 @@ import {buildProgram} from '../../src/terminal/cli/program.ts';
 import {readRecording} from '../../src/terminal/cli/read-recording.ts';
 import {hashWithTitles as planHash} from '../actions/support/hash-with-titles.ts';
 import {fakeIo} from '../cli/fake-io.ts';
+import {commandLineProblem} from '../docs/support/command-lines.ts';
+import {yamlProblems} from '../docs/support/yaml-examples.ts';
 import {recordedCluster} from '../support/recorded-cluster.ts';
 import {type CommandSurface, commandSurface, configurationKeys} from './surface.ts';
 
 function pinned<T>(name: string): T {
-  return JSON.parse(readFileSync(resolve(import.meta.dirname, '7729b70', name), 'utf8'));
+  return JSON.parse(readFileSync(resolve(import.meta.dirname, 'ed240231', name), 'utf8'));
 }
 
 const sample = (...path: readonly string[]): string => resolve(import.meta.dirname, '7729b70', ...path);
 
-describe('what was written against 7729b70', () => {
+describe('what was written against 0.1.0', () => {
   it('finds each command with its words and flags', () => {
     const now = commandSurface(buildProgram(fakeIo(), () => undefined));
     const gone = Object.entries(pinned<CommandSurface>('commands.json')).flatMap(([command, then]) => {
@@ -53,7 +56,7 @@ describe('what was written against 7729b70', () => {
   it('finds each key of the configuration, with its default', () => {
     const now = configurationKeys(jsonSchema());
     // The changelog gives the upgrade step for each of these.
-    const changedDefaults = {'slurm.slurmd_timeout': 300};
+    const changedDefaults = {'slurm.slurmd_timeout': 300, 'storage.mounts[].backup': null};
     const promised = {...pinned<Record<string, unknown>>('configuration-keys.json'), ...changedDefaults};
     // A host's ssh section has no defaults, because it inherits the top-level values.
     const isInherited = (key: string): boolean => /^nodes\..*\.ssh\./.test(key);
@@ -63,6 +66,26 @@ describe('what was written against 7729b70', () => {
         !(key in now) || (value !== null && !isInherited(key) && JSON.stringify(now[key]) !== JSON.stringify(value)),
     );
     expect(changed).toEqual([]);
+  });
+
+  const manual = pinned<{commandLines: string[][]; yaml: string[]; findings: string[]; metrics: string[]}>(
+    'manual.json',
+  );
+
+  it('accepts each command line of its manual', async () => {
+    const problems = [];
+    for (const argv of manual.commandLines) problems.push([argv.join(' '), await commandLineProblem(argv)]);
+    expect(problems.filter(([, problem]) => problem !== undefined)).toEqual([]);
+  });
+
+  it('loads each YAML example of its manual', () => {
+    expect(manual.yaml.flatMap((example) => yamlProblems(example))).toEqual([]);
+  });
+
+  it.each(['findings', 'metrics'])('finds its %s in the reference', (kind) => {
+    const page = readFileSync(resolve(import.meta.dirname, `../../docs/reference/${kind}.md`), 'utf8');
+    const names = new Set(page.match(/(?<=^### |^\| `)\w+/gm));
+    expect(manual[kind].filter((name) => !names.has(name))).toEqual([]);
   });
 });
 
