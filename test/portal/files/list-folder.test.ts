@@ -1,7 +1,7 @@
 // Listings of folders of any size: order, filter, pages, and what is said of a folder that is too large.
 
 import {mkdirSync, rmSync, symlinkSync, utimesSync, writeFileSync} from 'node:fs';
-import {afterAll, beforeAll, describe, expect, it} from 'vitest';
+import {afterAll, beforeAll, describe, expect, it, onTestFinished, vi} from 'vitest';
 import {
   type Listing,
   type ListRequest,
@@ -47,6 +47,14 @@ describe('a folder', () => {
     expect(await files({sort: 'size'})).toBe('Bca');
     expect(await files({sort: 'modified', descending: true})).toBe('acB');
     expect((await names('mixed', {sort: 'modified', descending: true})).slice(0, 2)).toEqual(['young', 'old']);
+  });
+
+  it('is sorted by size only as far as slow storage allows, and is then marked as truncated', async () => {
+    let elapsedMs = 0;
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => (elapsedMs += 3_000));
+    onTestFinished(() => clock.mockRestore());
+    expect(await list('mixed', {sort: 'size', descending: true})).toMatchObject({reachable: 3, truncated: true});
+    expect(await list('mixed')).toMatchObject({reachable: 7, truncated: false});
   });
 
   it('is searched in small and big letters, and in names from a Mac as people type them', async () => {

@@ -17,6 +17,8 @@ export const readFlags = constants.O_RDONLY | constants.O_NOFOLLOW | constants.O
 export const maxEntries = 100_000;
 /** The maximum number of names read, matching or not. Reading this many takes a few seconds. */
 const maxNamesRead = 1_000_000;
+/** Sorting by size or time costs one request to the storage for each entry. Later entries are left to a filter. */
+const maxStatMs = 10_000;
 const maxLinks = 40;
 
 export type Listing = {
@@ -79,6 +81,7 @@ function readNames(location: Location, folder: HeldFolder, order: ListOrder): Na
   const wanted = comparable(order.filter);
   const found: Found[] = [];
   let [total, inFolder] = [0, 0];
+  const deadline = order.sort === 'name' ? Number.POSITIVE_INFINITY : performance.now() + maxStatMs;
   // With latin1 each character is one byte, so names that are not valid UTF-8 stay distinct.
   const directory = opendirSync(folder.here, {encoding: 'latin1', bufferSize: 4096});
   try {
@@ -89,8 +92,7 @@ function readNames(location: Location, folder: HeldFolder, order: ListOrder): Na
       inFolder += 1;
       if (wanted !== '' && !comparable(shown).includes(wanted)) continue;
       total += 1;
-      if (found.length >= maxEntries) continue;
-      // The storage client still has the attributes from readdir cached, so this needs no extra round trip.
+      if (found.length >= maxEntries || performance.now() > deadline) continue;
       const amount = order.sort === 'name' ? 0 : amountOf(folder, name, order.sort);
       found.push({name, isFolder: read.isDirectory(), sortsAs: shown.normalize('NFC'), amount});
     }
