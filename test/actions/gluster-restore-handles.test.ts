@@ -27,7 +27,7 @@ function publish(...paths: readonly string[]): void {
   fs.writeFileSync(list(), paths.map((path) => `${path}\0`).join(''));
 }
 
-function run() {
+function run(...scope: readonly string[]) {
   const argv = [
     '--norc',
     '-c',
@@ -35,6 +35,7 @@ function run() {
     'restore',
     `${root}/mount`,
     `${root}/brick`,
+    ...scope,
   ];
   const env = {PATH: `${root}/bin:${process.env['PATH']}`};
   const {status, stdout, stderr} = spawnSync('bash', argv, {env, encoding: 'utf8', timeout: 50_000});
@@ -80,6 +81,15 @@ it.each(['/work', '/'])('links the files in the listed directory %s, which only 
   publish(directory);
   expect(run().status).toBe(0);
   expect(fs.lstatSync(handleOf(file)).ino).toBe(fs.lstatSync(onBrick(file)).ino);
+});
+
+it('finds a file without a handle anywhere on the brick after a full disk, although no list names it', () => {
+  fs.mkdirSync(onBrick('work'));
+  fs.writeFileSync(onBrick('work/new'), '');
+  fs.writeFileSync(onBrick('.glusterfs/health_check'), '');
+  expect(run('all').status).toBe(0);
+  const links = ['work/new', '.glusterfs/health_check'].map((path) => fs.lstatSync(onBrick(path)).nlink);
+  expect(links).toEqual([2, 1]);
 });
 
 it('never replaces an existing handle', () => {

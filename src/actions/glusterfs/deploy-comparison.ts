@@ -20,7 +20,7 @@ import {brickOwners} from './volume-shape.ts';
 const gateScript = `${scriptsDirectory}/gluster-brick-gate`;
 const gateUnit = 'hpcha-gluster-gate.service';
 const markUnit = 'hpcha-gluster-mark.service';
-const settleUnit = 'hpcha-gluster-settle.service';
+export const settleUnit = 'hpcha-gluster-settle.service';
 const compareUnit = 'hpcha-gluster-compare.service';
 const compareTimer = 'hpcha-gluster-compare.timer';
 

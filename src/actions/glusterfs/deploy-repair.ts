@@ -1,7 +1,7 @@
 // Steps that let a controller recover its part of the volume without an operator (docs/volume-repair.md).
 
 import {programText} from '../../assets.ts';
-import {repairStateDirectory} from '../../base/core/brick-comparison.ts';
+import {fullFile, repairStateDirectory, unsettledFile} from '../../base/core/brick-comparison.ts';
 import type {Step} from '../../base/core/plan.ts';
 import type {HostName} from '../../base/core/service.ts';
 import {t} from '../../base/text/phrases.ts';
@@ -11,7 +11,7 @@ import {idempotentProgram} from '../command-operations.ts';
 import {writeStep} from '../file-steps.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';
-import {gateCommand, hasReplicatedBrick} from './deploy-comparison.ts';
+import {gateCommand, hasReplicatedBrick, settleUnit} from './deploy-comparison.ts';
 import {writeCheckUnit} from './deploy-write-check.ts';
 import {
   guardScript,
@@ -28,6 +28,7 @@ const unit = 'hpcha-gluster-repair.service';
 const repairScript = '/usr/local/lib/hpcha/gluster-repair';
 const handlesScript = '/usr/local/lib/hpcha/gluster-restore-handles';
 const wakeScript = '/usr/local/lib/hpcha/gluster-wake-removals';
+const spaceScript = '/usr/local/lib/hpcha/gluster-watch-space';
 const loopScript = '/usr/local/lib/hpcha/gluster-repair-loop';
 
 /** Written before glusterd is started, so that `start` also repairs a store that has empty files. */
@@ -44,10 +45,12 @@ export function repairSteps(stage: string, on: HostName, config: ClusterConfig):
   const {replica_count, mount_point, brick_path} = config.storage.gluster;
   const isReplicated = replica_count > 1;
   const stallSeconds = Math.ceil(config.thresholds.heal_pending_warning_minutes * 60);
+  const restoreHandles = [handlesScript, mount_point, brick_path];
   const loop = render('glusterfs/repair-loop.sh', {
     saveStore: saveStoreCommand,
     flush: hasReplicatedBrick(on, config) ? gateCommand('flush', config) : [],
-    restoreHandles: [handlesScript, mount_point, brick_path],
+    restoreHandles,
+    watchSpace: [spaceScript, brick_path, fullFile, unsettledFile, settleUnit, ...restoreHandles, 'all'],
     wakeRemovals: [wakeScript, glusterNameOf(config, on), brick_path, '/run/hpcha'],
     check: isReplicated ? [repairScript, ...repairArguments('check', config), String(stallSeconds)] : [],
     seconds: 20,
@@ -62,6 +65,7 @@ export function repairSteps(stage: string, on: HostName, config: ClusterConfig):
     writeStep(stage, on, repairScript, [scriptFile('bash', repairProgramText)], [], '0755'),
     writeStep(stage, on, handlesScript, [scriptFile('bash', programText('glusterfs/restore-handles.sh'))], [], '0755'),
     writeStep(stage, on, wakeScript, [scriptFile('bash', programText('glusterfs/wake-removals.sh'))], [mark], '0755'),
+    writeStep(stage, on, spaceScript, [scriptFile('sh', programText('glusterfs/watch-space.sh'))], [mark], '0755'),
     writeStep(stage, on, loopScript, loop, [mark], '0755'),
     writeStep(stage, on, `/etc/systemd/system/${unit}`, service, [mark]),
     step({

@@ -5,7 +5,13 @@ export const repairStateDirectory = '/var/lib/hpcha/gluster-repair';
 /** It exists from boot to an orderly shutdown. All that the brick received before its modification time is on disk. */
 export const flushedFile = `${repairStateDirectory}/flushed`;
 
-/** It exists from an unclean boot until all bricks were compared, and has the time of `flushedFile` at the failure. */
+/** It exists from the moment that the brick's disk is full until it becomes `unsettledFile`, and has that time. */
+export const fullFile = `${repairStateDirectory}/full`;
+
+/**
+ * It exists after an unclean boot or a full disk, until all bricks were compared. Whatever changed after its
+ * modification time may be damaged.
+ */
 export const unsettledFile = `${repairStateDirectory}/unsettled`;
 
 /** glusterd does not start while this exists. */
