@@ -83,7 +83,7 @@ describe('a new volume', () => {
       operation.kind === 'mount' ? [[on, operation.options] as const] : [],
     );
     expect(mounts.find(([on]) => on === 'server2')?.[1]).toBe(
-      'defaults,_netdev,backup-volfile-servers=server1:server3,nofail,x-systemd.after=glusterd.service,x-systemd.requires=hpcha-gluster-ready.service,x-systemd.mount-timeout=90',
+      'defaults,_netdev,backup-volfile-servers=server1:server3,nofail,x-systemd.after=glusterd.service,x-systemd.requires=hpcha-gluster-ready.service,x-systemd.mount-timeout=90,use-readdirp=no',
     );
   });
 
@@ -94,7 +94,7 @@ describe('a new volume', () => {
       path: '/mnt/glusterfs',
       source: 'server1:/data_volume',
       fstype: 'glusterfs',
-      options: 'defaults,_netdev,backup-volfile-servers=server2:server3,x-systemd.mount-timeout=90',
+      options: 'defaults,_netdev,backup-volfile-servers=server2:server3,x-systemd.mount-timeout=90,use-readdirp=no',
       servers: ['server1', '10.0.0.101', 'server2', '10.0.0.102', 'server3', '10.0.0.103'],
     });
     expect(execTitled(made, 'set quorum and options')?.argv.at(-1)).toMatch(/(^|,)10\.0\.0\.201(,|$)/);
@@ -159,6 +159,8 @@ server.keepalive-count: 3
 client.tcp-user-timeout: 3
 network.ping-timeout: 3
 cluster.favorite-child-policy: none
+cluster.choose-local: off
+performance.force-readdirp: off
 features.cache-invalidation: on
 features.cache-invalidation-timeout: 600
 performance.cache-invalidation: on

@@ -31,8 +31,11 @@ export function mountStep(
   config: ClusterConfig,
   {server, options}: {readonly server: HostName; readonly options: string},
 ): Step {
-  const {mount_point: path, volume_name, acl} = config.storage.gluster;
+  const {mount_point: path, volume_name, acl, replica_count} = config.storage.gluster;
   const servers = controllersWith(config, 'glusterfs').flatMap((each) => [glusterName(each), replicationAddress(each)]);
+  // With readdirp, a listing takes all sizes from one brick, even if that brick has missed writes, and `tar` then reads
+  // short files. A lookup asks all bricks. An existing mount keeps its options until it is mounted again.
+  const lookUpEachName = replica_count > 1 ? ['use-readdirp=no'] : [];
   return step({
     stage,
     on,
@@ -42,7 +45,7 @@ export function mountStep(
       path,
       source: `${server}:/${volume_name}`,
       fstype: 'glusterfs',
-      options: acl ? `${options},acl` : options,
+      options: [options, ...lookUpEachName, ...(acl ? ['acl'] : [])].join(','),
       servers,
     },
     after: [check('mounted', {path, fstype: 'fuse.glusterfs'})],

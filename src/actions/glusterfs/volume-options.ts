@@ -25,8 +25,13 @@ export function volumeOptions(config: ClusterConfig): readonly (readonly [string
     // one until this timeout, which is ten minutes by default.
     ['cluster.heal-timeout', '60'],
     ['cluster.favorite-child-policy', 'none'],
-    // A client remembers which bricks have a good copy, and a directory listing does not check that again. If another
-    // client cannot reach a brick, its writes would stay invisible. With these options the bricks notify the readers.
+    // Copies can differ without Gluster's knowledge until they are compared. With this option every host reads a file
+    // from the same brick, chosen by its GFID, and so the same content.
+    ['cluster.choose-local', 'off'],
+    // This keeps the sizes in a listing out of the client's cache. The mount option use-readdirp=no has the reason.
+    ['performance.force-readdirp', 'off'],
+    // A client remembers which bricks have a good copy of an open file. If another client cannot reach a brick, its
+    // writes would stay invisible. With these options the bricks notify the readers.
     ['features.cache-invalidation', 'on'],
     ['features.cache-invalidation-timeout', '600'],
     ['performance.cache-invalidation', 'on'],

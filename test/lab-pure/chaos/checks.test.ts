@@ -282,14 +282,11 @@ describe('unsynced files and Redis keys', () => {
     expect(violations(history)).toEqual(expected);
   });
 
-  it('during a partition, only the first listing after an append may have the old size', () => {
-    const after = (...readSeconds: readonly number[]) => {
-      const history = historyOf({faults: [faultAt100('server1', {until: 160_000})]});
-      const lines = readSeconds.map((second) => `read-back key ${second}.0 ${second}.5 0 log-node001=10000 `);
-      history.operations.push(...lines.flatMap((line) => parseOperation('server2', line) ?? []));
-      return violations(history);
-    };
-    expect([after(99, 120), after(99, 120, 128)]).toEqual([[], ['damaged-read']]);
+  it('fails if the first listing after an append has the old size, even during a partition', () => {
+    const history = historyOf({faults: [faultAt100('server1', {until: 160_000})]});
+    const lines = [99, 120].map((second) => `read-back key ${second}.0 ${second}.5 0 log-node001=10000 `);
+    history.operations.push(...lines.flatMap((line) => parseOperation('server2', line) ?? []));
+    expect(violations(history)).toEqual(['damaged-read']);
   });
 
   it('fails if hosts read different contents, even after all controllers lost power', () => {

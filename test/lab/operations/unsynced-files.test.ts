@@ -1,4 +1,4 @@
-// Files that were written without fsync are whole on every host after a power failure, and equal on all bricks.
+// After a power failure or a full disk, files are whole on every host and equal on all bricks.
 
 import {afterAll, beforeAll, expect, it, onTestFinished, vi} from 'vitest';
 import type {Lab} from '../../../src/lab/handle.ts';
@@ -97,6 +97,39 @@ it('after all controllers lose power, every host reads the same content and sync
   expect(new Set(await digests(hosts, mounted)).size).toBe(1);
   expect(await on('server1', `sha256sum < ${mounted}/holed`)).toBe(synced);
 }, 600_000);
+
+it('repairs the bricks after an append has reached only the one whose disk was not full', async () => {
+  const withoutSpace = ['server1', 'server2'];
+  const fillDisk = `mkdir /var/fill && cd /var/fill && for size in 256M 16M 1M 64K 4K; do
+    while fallocate -l $size $size-$((count += 1)) 2>/dev/null; do :; done; done`;
+  const freeDisks = async () => void (await Promise.all(withoutSpace.map((host) => on(host, 'rm -rf /var/fill'))));
+  await on(
+    'node001',
+    `rm -rf ${mounted}; mkdir ${mounted} && yes | head -c 4096 >${mounted}/log && sync ${mounted}/log`,
+  );
+  onTestFinished(freeDisks);
+  await Promise.all(withoutSpace.map((host) => on(host, fillDisk)));
+  await on('node001', `! echo refused >>${mounted}/log`);
+  // Self-heal extends the short copies, fails to fill them, and reports success.
+  const sizeAfterHeal = async () => {
+    await lab.ssh('server3', 'gluster volume heal data_volume');
+    return on('server1', `stat -c %s ${onBrick}/log`);
+  };
+  await expect.poll(sizeAfterHeal, eventually).toBe('4104');
+  expect(new Set(await digests(controllers, onBrick)).size).toBe(2);
+  const whole = await digest('server3', onBrick);
+  await freeDisks();
+  await expect.poll(() => digests(controllers, onBrick), eventually).toEqual(controllers.map(() => whole));
+  await expect.poll(() => digests(hosts, mounted), eventually).toEqual(hosts.map(() => whole));
+  await untilSettled();
+}, 400_000);
+
+it('while the copies of a file differ, every host reads the same one', async () => {
+  await writeWithoutSync();
+  for (const host of controllers) await damage(host, `printf ${host} | dd of=holed conv=notrunc status=none`);
+  const read = (host: string) => on(host, `dd if=${mounted}/holed iflag=nocache count=0; head -c 7 ${mounted}/holed`);
+  expect([...new Set(await Promise.all(hosts.map(read)))]).toEqual([expect.stringMatching(/^server\d$/)]);
+});
 
 it('the weekly comparison repairs a changed byte and a lost file, and reports them', async () => {
   await writeWithoutSync();

@@ -15,8 +15,6 @@ import {unreadable, type Violation, violationOf} from './violation.ts';
 const FLUSH_MS = 120_000;
 /** Another host may see the old size of a file for this long. */
 const CACHE_MS = 5_000;
-/** After a fault is removed, a mount may need this long to connect to every brick again. */
-const RECONNECT_MS = 15_000;
 
 /** The writes that must survive: all but those that more than one controller may have had only in memory. */
 function promisedWrites(history: History): readonly Operation[] {
@@ -41,25 +39,13 @@ export function checkUnsynced(history: History, final: FinalState): readonly Vio
   ];
 }
 
-/**
- * A fault other than a power failure can keep one host from a brick that another host still reads. The reader's next
- * directory listing then has the old size, because GlusterFS checks a brick's copy only when the file is accessed.
- */
-function mayBeListedLate({faults}: History, write: Operation): boolean {
-  return faults.some(
-    ({from, until, controllersLosingPower = []}) =>
-      controllersLosingPower.length === 0 && from <= write.end && write.start <= until + RECONNECT_MS,
-  );
-}
-
 function damagedReads(history: History, promised: readonly Operation[]): readonly string[] {
   const byFile = Map.groupBy(promised, ({kind, host, key}) => (kind === 'append' ? `log-${host}` : key));
   const reads = acknowledged(history, 'read-back');
   return reads.flatMap(({host, start, intactBytes = {}}) => {
-    const previousStart = reads.findLast((read) => read.host === host && read.start < start)?.start ?? 0;
     return Object.entries(intactBytes).flatMap(([file, bytes]) => {
       const written = (byFile.get(file) ?? [])
-        .filter((write) => write.end < (mayBeListedLate(history, write) ? previousStart : start) - CACHE_MS)
+        .filter((write) => write.end < start - CACHE_MS)
         .reduce((sum, {kind}) => sum + (kind === 'append' ? APPEND_BYTES : UNSYNCED_FILE_BYTES), 0);
       return bytes < written ? [`${bytes} of ${written} bytes of ${file} on ${host} (${timeOf(history, start)})`] : [];
     });
