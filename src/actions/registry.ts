@@ -2,9 +2,7 @@
 
 import type {ActionInput} from '../base/core/action-form.ts';
 import type {PlanResult} from '../base/core/plan.ts';
-import type {HostName} from '../base/core/service.ts';
 import {expandHostlist} from '../base/core/slurm-hostlist.ts';
-import type {ProbeId} from '../base/core/snapshot.ts';
 import {planningProbes} from '../base/core/snapshot.ts';
 import {formActions} from '../base/text/action-forms.ts';
 import {commandOnlyActions} from '../base/text/actions/command-only.ts';
@@ -12,7 +10,7 @@ import {t} from '../base/text/phrases.ts';
 import {unreachableWithBmc} from '../engine/cluster/powered-off.ts';
 import {withReplicaCount} from '../engine/cluster/replica-count.ts';
 import {acknowledgeNeeds, planAcknowledge} from './acknowledge.ts';
-import type {ActionContext, Actions, InputOf} from './action.ts';
+import type {Actions, InputOf, Planner} from './action.ts';
 import {adoptNeeds, planAdopt} from './adopt/plan.ts';
 import {alignNeeds, planAlign} from './align-primary.ts';
 import {planClusterBackup} from './archive/backup.ts';
@@ -39,7 +37,6 @@ import {planRestore, restoreNeeds} from './mariadb/restore.ts';
 import {planMembershipChange} from './members/plan.ts';
 import {parseInput} from './parse-input.ts';
 import {withPastRunBlockers} from './past-runs.ts';
-import type {JobQuery} from './power/jobs.ts';
 import {powerPlanner} from './power/plan.ts';
 import {planSwitchRedis, switchNeeds} from './redis/switch-redis.ts';
 import {planRotateOnAllHosts} from './rotate/on-all-hosts.ts';
@@ -61,26 +58,6 @@ import {planUninstall} from './uninstall/plan.ts';
 import {planUpgrade} from './upgrade/plan.ts';
 import {planSilence, planTestAlerts} from './web/alerts.ts';
 import {planResetPassword, resetNeeds} from './web/reset-web-password.ts';
-
-/** The console, the command line, the portal and the Runner all plan through this. */
-export type Planner<Input = ActionInput> = {
-  /** The probes whose readings must be at most 10 s old when the action is planned. */
-  readonly needs: readonly ProbeId[];
-  /** Whether the plan compares the configuration with `deployed`. Every plan with the stages of `setup` does. */
-  readonly needsDeployed?: true;
-  /** Whether the plan may create a brick, and so needs `brickMounts`. */
-  readonly needsBrickMounts?: true;
-  /** Whether the plan for this input needs `resticListing` in its snapshot. */
-  needsResticListing?(input: Input): boolean;
-  /** Whether the plan for this input may stop a database server, and so needs `stalledDatabases` in its snapshot. */
-  needsStalledDatabases?(input: Input): boolean;
-  /** The hosts whose power state the plan needs, given the readings of its probes. */
-  needsPowerOf?(context: Omit<ActionContext<Input>, 'overrides'>): readonly HostName[];
-  /** The commands whose distinct lines the plan needs counted as `power.jobs`, given the power states. */
-  needsJobCount?(context: Omit<ActionContext<Input>, 'overrides'>): readonly JobQuery[];
-  /** Throws an HpchaError with the code `usage` for invalid input. */
-  plan(context: ActionContext<Input>): PlanResult;
-};
 
 const setupReadings = {needsDeployed: true, needsBrickMounts: true} as const;
 

@@ -3,7 +3,8 @@
 import {type HpchaError, toHpchaError} from '../base/core/error.ts';
 import type {Language} from '../base/core/message.ts';
 import {labHelp, parseLabArguments} from './arguments.ts';
-import {type CommandIo, type LabCall, SUBCOMMANDS} from './subcommands.ts';
+import type {CommandIo, LabCall} from './lab-call.ts';
+import {SUBCOMMANDS} from './subcommands.ts';
 
 /** Exit codes for the errors that the lab throws. */
 const EXIT_CODES: Readonly<Partial<Record<HpchaError['code'], number>>> = {

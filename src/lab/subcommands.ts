@@ -1,7 +1,7 @@
 // Implements each subcommand of `hpcha-tui lab`.
 
 import {spawn} from 'node:child_process';
-import type {Command, ParsedCall} from './arguments.ts';
+import type {Command} from './arguments.ts';
 import {bringUp} from './bring-up.ts';
 import {chaos} from './chaos/command.ts';
 import {legacyConfig} from './config-file.ts';
@@ -9,20 +9,13 @@ import {hostOf, labContext} from './context.ts';
 import {buildForeignCluster} from './foreign-cluster.ts';
 import {type HostStatus, labStatus, openLab, sshArgv} from './handle.ts';
 import {prepareLocalMachine} from './install-requirements.ts';
+import type {LabCall} from './lab-call.ts';
 import {vipAddress} from './naming.ts';
 import {labPaths, labRoot} from './paths.ts';
 import {type Progress, progressTo} from './progress.ts';
 import {assertRootOnLinux} from './requirements.ts';
 import {readAllStates} from './state.ts';
 import {takeDown} from './take-down.ts';
-
-export type CommandIo = {
-  readonly stdout: (text: string) => void;
-  readonly stderr: (text: string) => void;
-  readonly signal?: AbortSignal;
-};
-
-export type LabCall = ParsedCall & {readonly io: CommandIo; readonly signal: AbortSignal | undefined};
 
 type Subcommand = (call: LabCall) => Promise<number>;
 

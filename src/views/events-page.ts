@@ -3,7 +3,8 @@
 import {compareLevels, type FindingLevel} from '../base/core/level.ts';
 import {formatClock} from '../base/core/quantity.ts';
 import type {Instant} from '../base/core/reading.ts';
-import {type Alert, countOpenAlerts, isUnacknowledged} from '../terminal/state/alerts.ts';
+import type {Alert} from '../terminal/state/alert.ts';
+import {countOpenAlerts, isUnacknowledged} from '../terminal/state/alerts.ts';
 import type {ConsoleState} from '../terminal/state/console-state.ts';
 import type {FeedEntry} from '../terminal/state/feed.ts';
 import type {LayerOf} from '../terminal/state/layers.ts';

@@ -1,9 +1,9 @@
 // The lines around the steps of a plan: counts and risk above them, and how to run it below them.
 
 import type {Plan} from '../base/core/plan.ts';
-import type {StepPreview} from '../terminal/state/console-deps.ts';
 import type {ConsoleState} from '../terminal/state/console-state.ts';
 import type {PlanLayer} from '../terminal/state/layers.ts';
+import type {StepPreview} from '../terminal/state/summaries.ts';
 import {type Row, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {wrap} from './kit/text-width.ts';

@@ -1,6 +1,6 @@
 // Draws text that is being edited, and the prompt on the bottom line.
 
-import type {Prompt} from '../terminal/state/prompt.ts';
+import type {Prompt} from '../terminal/state/console-state.ts';
 import {aroundCaret} from '../terminal/state/reduce-text.ts';
 import {type Row, rowWidth, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';

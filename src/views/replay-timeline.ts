@@ -1,7 +1,7 @@
 // The timeline of a replay: the position, the speed and the times of events.
 
 import {formatClock} from '../base/core/quantity.ts';
-import type {ReplayMark, ReplayView} from '../terminal/state/replay.ts';
+import type {ReplayMark, ReplayView} from '../terminal/state/console-state.ts';
 import {type Row, rowWidth, type Span, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {toneOfLevel} from './kit/theme.ts';

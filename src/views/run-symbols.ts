@@ -1,7 +1,7 @@
 // The symbols and tones for the states of steps and runs.
 
-import type {RunState} from '../terminal/state/console-deps.ts';
 import type {StepState} from '../terminal/state/run-view.ts';
+import type {RunState} from '../terminal/state/summaries.ts';
 import type {Style} from './kit/style.ts';
 import type {Tone} from './kit/theme.ts';
 

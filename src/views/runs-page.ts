@@ -1,10 +1,10 @@
 // The run history: the runs that were started from this host, with their operator, reason, time and result.
 
 import {formatDuration, formatMoment} from '../base/core/quantity.ts';
-import type {RunSummary} from '../terminal/state/console-deps.ts';
 import type {ConsoleState} from '../terminal/state/console-state.ts';
 import type {LayerOf} from '../terminal/state/layers.ts';
 import {currentSortOrder} from '../terminal/state/list-order.ts';
+import type {RunSummary} from '../terminal/state/summaries.ts';
 import {filteredList, type ListEntry} from './kit/list.ts';
 import {cell, type Row, ruleRow, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';

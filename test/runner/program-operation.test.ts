@@ -8,10 +8,10 @@ import {join} from 'node:path';
 import {gunzipSync} from 'node:zlib';
 import {afterEach, describe, expect, it} from 'vitest';
 import type {Argv} from '../../src/base/core/argv.ts';
-import type {ApplyContext} from '../../src/engine/runner/operations/contract.ts';
+import type {ApplyContext, ProgramSource} from '../../src/engine/runner/operations/contract.ts';
 import {programKind} from '../../src/engine/runner/operations/program.ts';
 import {makePermit} from '../../src/engine/runner/permit.ts';
-import {nextChunkBytes, type ProgramSource} from '../../src/engine/runner/send-file.ts';
+import {nextChunkBytes} from '../../src/engine/runner/send-file.ts';
 import type {HostInspector, HostWriter, Output} from '../../src/engine/transport/host.ts';
 
 const folders: string[] = [];

@@ -3,14 +3,8 @@
 import {describe, expect, it} from 'vitest';
 import type {Level} from '../../src/base/core/level.ts';
 import type {Judgement} from '../../src/base/core/verdict.ts';
-import {
-  type AlertRecord,
-  alertLimit,
-  alertsBetween,
-  foldAlerts,
-  isUnacknowledged,
-  withAlert,
-} from '../../src/terminal/state/alerts.ts';
+import type {AlertRecord} from '../../src/terminal/state/alert.ts';
+import {alertLimit, alertsBetween, foldAlerts, isUnacknowledged, withAlert} from '../../src/terminal/state/alerts.ts';
 import type {ConsoleEvent} from '../../src/terminal/state/console-event.ts';
 import {topLayer} from '../../src/terminal/state/console-state.ts';
 import {reduce} from '../../src/terminal/state/reduce.ts';

@@ -1,10 +1,10 @@
 // Coming back to a console: a run that goes on is offered, an orphan is told of as one, and nothing is offered twice.
 
 import {describe, expect, it} from 'vitest';
-import type {RunState, RunSummary} from '../../src/terminal/state/console-deps.ts';
 import type {ConsoleEvent} from '../../src/terminal/state/console-event.ts';
 import {topLayer} from '../../src/terminal/state/console-state.ts';
 import {reduce} from '../../src/terminal/state/reduce.ts';
+import type {RunState, RunSummary} from '../../src/terminal/state/summaries.ts';
 import {startOfTest} from './builders/judgement.ts';
 import {after, buildState} from './builders/state.ts';
 

@@ -1,13 +1,12 @@
 // Slurm's part in powering nodes off and on: the check for running jobs, and the drain and resume of the nodes.
 
-import type {Argv} from '../../base/core/argv.ts';
 import type {Finding} from '../../base/core/finding.ts';
 import {poweredOffReason} from '../../base/core/power.ts';
 import type {HostName} from '../../base/core/service.ts';
 import {compressHostlist} from '../../base/core/slurm-hostlist.ts';
 import {t} from '../../base/text/phrases.ts';
 import {slurmNodes} from '../../engine/config/hosts.ts';
-import type {ActionContext} from '../action.ts';
+import type {ActionContext, JobQuery} from '../action.ts';
 import {idempotentProgram, shellProgram, waitOnly} from '../command-operations.ts';
 import {hostnames} from '../hostnames.ts';
 import {type HostStep, noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
@@ -17,9 +16,6 @@ import {slurmPaths} from '../slurm/paths.ts';
 import {check} from '../step.ts';
 import {isKnownToRun, powerOf} from './host-power.ts';
 import type {PowerInput} from './input.ts';
-
-/** A command that prints one line per job. */
-export type JobQuery = {readonly on: HostName; readonly argv: Argv};
 
 type Context = ActionContext<PowerInput>;
 

@@ -1,9 +1,8 @@
 // The planner of `power on` and `power off` (docs/operate/power.md).
 
 import {planningProbes} from '../../base/core/snapshot.ts';
-import type {ActionContext, InputOf} from '../action.ts';
+import type {ActionContext, InputOf, Planner} from '../action.ts';
 import {hostnames} from '../hostnames.ts';
-import type {Planner} from '../registry.ts';
 import {type PowerInput, withSelectedHosts} from './input.ts';
 import {jobQueries} from './jobs.ts';
 import {planPowerOff} from './power-off.ts';

@@ -8,10 +8,7 @@ import {inputError} from '../input-validation.ts';
 import {platformRefusals} from '../platform-findings.ts';
 import {unfinishedWorkBlockers} from '../progress-markers.ts';
 import {planRelease} from './release.ts';
-import {planRollingUpgrade} from './rolling.ts';
-
-/** `to` is the code name of the next release. Without it, the packages are upgraded within the current release. */
-export type UpgradeInput = {readonly to?: string; readonly emptyQueue: boolean};
+import {planRollingUpgrade, type UpgradeInput} from './rolling.ts';
 
 export function planUpgrade(context: ActionContext<UpgradeInput>): PlanResult {
   const {

@@ -16,7 +16,6 @@ import {type HostStep, inSequence, noStages, stageFragment} from '../plan-fragme
 import {distributionOn, plannedHosts, surveyOf} from '../platform.ts';
 import {platformNotes} from '../platform-findings.ts';
 import {progressMarkers, removeProgressMarkers, runOnce} from '../progress-markers.ts';
-import type {UpgradeInput} from './plan.ts';
 import {restartDaemonsStep, restartNodeDaemonsStep, waitForEtcd} from './restart-daemons.ts';
 import {backUpCluster, downloadStep, liveUpgradeSteps} from './steps.ts';
 
@@ -131,3 +130,6 @@ function remainingWork(host: HostName, later: readonly HostName[], nodes: readon
     ],
   };
 }
+
+/** `to` is the code name of the next release. Without it, the packages are upgraded within the current release. */
+export type UpgradeInput = {readonly to?: string; readonly emptyQueue: boolean};

@@ -1,7 +1,6 @@
 // The events that the Runner writes to the run log, one JSON line per event.
 
 import type {DrillState} from './drill/drill.ts';
-import type {StreamTick} from './drill/live-drill.ts';
 import type {ErrorCode} from './error.ts';
 import type {Finding} from './finding.ts';
 import type {Text} from './message.ts';
@@ -97,3 +96,13 @@ type WithoutStamp<Event> = Event extends unknown ? Omit<Event, keyof EventStamp>
 
 /** An event before the run log adds its sequence number and time. */
 export type RunEventBody = WithoutStamp<RunEvent>;
+
+/** One stream's acknowledgements and failures since the previous tick. */
+export type StreamTick = {
+  readonly id: string;
+  readonly acks: number;
+  readonly fails: number;
+  readonly sinceAckMs: number;
+  /** The longest gap between two acknowledgements that ended since the previous tick. It is absent in old run logs. */
+  readonly longestMs?: number;
+};

@@ -1,6 +1,6 @@
 // Reads the power state of hosts, for `power status` and for the plans that depend on it.
 
-import type {JobQuery} from '../../actions/power/jobs.ts';
+import type {JobQuery} from '../../actions/action.ts';
 import {mapConcurrently} from '../../base/core/concurrency.ts';
 import {toHpchaError} from '../../base/core/error.ts';
 import {concat} from '../../base/core/message.ts';

@@ -13,11 +13,10 @@ import {stateTransferTimeoutMs} from '../../base/core/state-transfer.ts';
 import {retry} from '../../base/system/retry.ts';
 import {t} from '../../base/text/phrases.ts';
 import type {HostConnection} from '../transport/host.ts';
-import type {Applied, ApplyContext, Inspection} from './operations/contract.ts';
+import type {Applied, ApplyContext, Inspection, ProgramSource} from './operations/contract.ts';
 import {applyOperation, inspectOperation} from './operations/registry.ts';
 import {createRestartMarkers, removeRestartMarker} from './operations/restart-markers.ts';
 import {type CheckDeps, checkTimeoutMs, evaluateChecks, waitForChecks} from './poll-checks.ts';
-import type {ProgramSource} from './send-file.ts';
 
 export type StepDeps = CheckDeps & {
   readonly secrets: SecretValues;

@@ -11,11 +11,10 @@ import type {HostName} from '../../base/core/service.ts';
 import type {HostInspector} from '../transport/host.ts';
 import {generatedSecretNames, generateSecret, readGeneratedSecrets} from './generated-secrets.ts';
 import {generateOneTimeSecrets} from './one-time-secrets.ts';
-import type {InspectContext} from './operations/contract.ts';
+import type {InspectContext, ProgramSource} from './operations/contract.ts';
 import {inspectOperation} from './operations/registry.ts';
 import {truncateText} from './record/journal.ts';
 import {createRedactor} from './record/redact.ts';
-import type {ProgramSource} from './send-file.ts';
 
 /** `later` means that the step cannot be inspected until an earlier step has run. It is counted as a change. */
 export type PreviewOutcome = 'change' | 'later' | 'nothing' | 'fail';

@@ -12,7 +12,7 @@ import {actorText} from './actor.ts';
 import type {DrillSupport} from './drill/drill-deps.ts';
 import type {SecretGenerator} from './generated-secrets.ts';
 import type {LockRecord} from './lock/read-locks.ts';
-import type {ProgramSource} from './send-file.ts';
+import type {ProgramSource} from './operations/contract.ts';
 
 export type RunRequest = {
   readonly runId: string;

@@ -7,14 +7,10 @@ import {promisify} from 'node:util';
 import {gzip} from 'node:zlib';
 import {programText} from '../../assets.ts';
 import {type Argv, script} from '../../base/core/argv.ts';
-import type {Text} from '../../base/core/message.ts';
 import type {Permit} from '../../base/core/permit.ts';
 import {byteProgress} from '../../base/core/quantity.ts';
 import type {HostWriter} from '../transport/host.ts';
 import {type ApplyContext, commandFailed, inspectTimeoutMs, runOrThrow} from './operations/contract.ts';
-
-/** Provides the local path of this build's executable, or the reason why there is none. */
-export type ProgramSource = () => Promise<{readonly path: string} | {readonly path: null; readonly why: Text}>;
 
 const mebibyte = 1024 * 1024;
 /**

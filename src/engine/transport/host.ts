@@ -7,7 +7,6 @@ import type {Permit} from '../../base/core/permit.ts';
 import type {PowerState} from '../../base/core/power.ts';
 import type {ReadCommand} from '../../base/core/read-command.ts';
 import type {HostName} from '../../base/core/service.ts';
-import type {FileRead, FileToWrite} from './root-files.ts';
 
 /** The output of a command. Terminal escapes and control characters have been removed. */
 export type Output = {
@@ -161,3 +160,19 @@ export type CheckContext = {
 export type RunCheck = (context: CheckContext, args: Check['args'], signal: AbortSignal) => Promise<CheckResult>;
 
 export type CheckRegistry = ReadonlyMap<string, RunCheck>;
+
+export type FileRead = {
+  readonly content: string;
+  readonly mode: string;
+  readonly owner: string;
+  readonly group: string;
+};
+
+export type FileToWrite = {
+  readonly path: string;
+  readonly content: string;
+  /** Octal string such as '0644'. */
+  readonly mode: string;
+  readonly owner: string;
+  readonly group: string;
+};

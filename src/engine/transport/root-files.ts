@@ -9,6 +9,7 @@ import type {Text} from '../../base/core/message.ts';
 import {t} from '../../base/text/phrases.ts';
 import {channelGraceMs, withDeadline, withEnvironment} from './command.ts';
 import {lastOutput} from './errors.ts';
+import type {FileRead, FileToWrite} from './host.ts';
 import type {RawOutput} from './link.ts';
 import {outputLimitBytes} from './link.ts';
 import {bytesOfText, textOfBytes} from './lossless-text.ts';
@@ -17,22 +18,6 @@ import type {RootAccess} from './root-rights.ts';
 
 /** The exit codes of our scripts, chosen not to collide with those of common programs. */
 export const scriptCodes = {noFile: 67, tooLong: 68, cutOff: 69} as const;
-
-export type FileToWrite = {
-  readonly path: string;
-  readonly content: string;
-  /** Octal string such as '0644'. */
-  readonly mode: string;
-  readonly owner: string;
-  readonly group: string;
-};
-
-export type FileRead = {
-  readonly content: string;
-  readonly mode: string;
-  readonly owner: string;
-  readonly group: string;
-};
 
 export function absolute(path: string, where: string): string {
   if (path.startsWith('/') && !path.includes('\0')) return path;

@@ -1,7 +1,5 @@
 // The health checks of a web service and the route that reports them.
 
-import type {WebApp} from './web-app.ts';
-
 export type HealthCheck = {
   /** If an essential check fails, `/healthz` returns 503. */
   readonly essential: boolean;
@@ -58,18 +56,5 @@ async function passes(one: HealthCheck): Promise<boolean> {
     return false;
   } finally {
     clearTimeout(timer);
-  }
-}
-
-/**
- * Serves the health below the service's path, for requests through nginx, and at the root, for direct requests to the
- * port.
- */
-export function serveHealth(app: WebApp, health: Health, paths: readonly string[]): void {
-  for (const path of new Set(paths)) {
-    app.get(path, {schema: {hide: true}, config: {rateLimit: false}}, async (_request, reply) => {
-      const response = await health.ask();
-      return reply.status(response.status === 'failed' ? 503 : 200).send(response);
-    });
   }
 }

@@ -50,3 +50,16 @@ export interface ZodTypes extends FastifyTypeProvider {
   readonly validator: this['schema'] extends z.ZodType ? z.output<this['schema']> : unknown;
   readonly serializer: unknown;
 }
+
+/**
+ * Serves the health below the service's path, for requests through nginx, and at the root, for direct requests to the
+ * port.
+ */
+export function serveHealth(app: WebApp, health: Health, paths: readonly string[]): void {
+  for (const path of new Set(paths)) {
+    app.get(path, {schema: {hide: true}, config: {rateLimit: false}}, async (_request, reply) => {
+      const response = await health.ask();
+      return reply.status(response.status === 'failed' ? 503 : 200).send(response);
+    });
+  }
+}

@@ -8,7 +8,7 @@ import {flagForField} from '../../base/core/action-form.ts';
 import {forms} from '../../base/text/action-forms.ts';
 import type {CliIo} from './io.ts';
 import type {Bind, CommandOptions} from './options.ts';
-import type {Invocation} from './run/plan-and-run.ts';
+import type {Invocation} from './run/invocation.ts';
 import {addRunFlags, runFlags} from './run/run-flags.ts';
 
 async function runAction(

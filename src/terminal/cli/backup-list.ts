@@ -5,7 +5,8 @@ import type {Language} from '../../base/core/message.ts';
 import type {ResticSnapshot} from '../../base/core/restic-snapshot.ts';
 import {runText} from '../../base/text/commands.ts';
 import {languageOf} from './language.ts';
-import {type Invocation, planInSession, runPlan} from './run/plan-and-run.ts';
+import type {Invocation} from './run/invocation.ts';
+import {planInSession, runPlan} from './run/plan-and-run.ts';
 import {evidenceLines} from './run/plan-text.ts';
 import type {Session} from './run/session.ts';
 

@@ -22,7 +22,7 @@ import {languageOf} from './language.ts';
 import {printWarnings} from './loaded-config.ts';
 import {findLoginRefusals, stillRefusing} from './login-refusals.ts';
 import type {CommandOptions} from './options.ts';
-import type {Invocation} from './run/plan-and-run.ts';
+import type {Invocation} from './run/invocation.ts';
 import {planInSession, runPlan} from './run/plan-and-run.ts';
 import type {Session, SessionPresets} from './run/session.ts';
 import {withSession} from './run/session.ts';

@@ -10,7 +10,8 @@ import {t} from '../../base/text/phrases.ts';
 import type {CliIo} from './io.ts';
 import {languageOf} from './language.ts';
 import type {CommandOptions} from './options.ts';
-import {type Invocation, planInSession, runPlan} from './run/plan-and-run.ts';
+import type {Invocation} from './run/invocation.ts';
+import {planInSession, runPlan} from './run/plan-and-run.ts';
 import {runFlags} from './run/run-flags.ts';
 import {type Session, withSession} from './run/session.ts';
 

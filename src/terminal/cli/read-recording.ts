@@ -15,13 +15,13 @@ import {systemCode} from '../../base/core/system-code.ts';
 import type {Judgement} from '../../base/core/verdict.ts';
 import {decodeValue} from '../../base/text/json-codec.ts';
 import {t} from '../../base/text/phrases.ts';
-import type {ConsoleSummary} from '../state/console-deps.ts';
 import type {ConsoleEvent} from '../state/console-event.ts';
 import type {Delta} from '../state/delta.ts';
 import {withDelta} from '../state/delta.ts';
 import type {RecordedJudgement, RecordingHead} from '../state/recording.ts';
 import {recordingSchema} from '../state/recording.ts';
 import type {RecordedEvent, Recording} from '../state/replay-player.ts';
+import type {ConsoleSummary} from '../state/summaries.ts';
 
 /** The limit for decompressed data. The recorder closes a file at 8 MiB, so a real recording is far smaller. */
 const maxUnpackedBytes = 512 * 1024 * 1024;

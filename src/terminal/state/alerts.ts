@@ -1,43 +1,17 @@
 // Console alerts. An alert is raised when the health of the cluster or of a service gets worse, and stays open until an
 // operator acknowledges it with a comment. This file also decides when the terminal bell rings.
 
-import {type Finding, withoutField} from '../../base/core/finding.ts';
+import {withoutField} from '../../base/core/finding.ts';
 import {alarmsBetween} from '../../base/core/incident.ts';
-import {type CellLevel, compareLevels, type Level} from '../../base/core/level.ts';
-import type {Instant} from '../../base/core/reading.ts';
-import {type ServiceId, services} from '../../base/core/service.ts';
+import {compareLevels, type Level} from '../../base/core/level.ts';
+import {services} from '../../base/core/service.ts';
 import type {Judgement} from '../../base/core/verdict.ts';
 import {uiText} from '../../base/text/console.ts';
 import {findingText} from '../../engine/findings/catalogue.ts';
-import {type ConsoleState, notify} from './console-state.ts';
-import {type AcknowledgeLayer, atStart, popLayer, pushLayer, replaceTop} from './layers.ts';
+import type {Acknowledgement, Alert, AlertRecord, AlertSubject, LastBell} from './alert.ts';
+import {type ConsoleState, notify, popLayer, pushLayer, replaceTop} from './console-state.ts';
+import {type AcknowledgeLayer, atStart} from './layers.ts';
 import {type Effect, type Reduction, withEffect, withoutEffects} from './reduction.ts';
-
-export type AlertSubject = 'cluster' | ServiceId;
-
-export type Acknowledgement = {readonly by: string; readonly at: Instant; readonly comment: string};
-
-export type Alert = {
-  readonly id: string;
-  readonly subject: AlertSubject;
-  readonly at: Instant;
-  /** The last time that the same problem recurred while the alert was unacknowledged. */
-  readonly latestAt: Instant;
-  readonly times: number;
-  readonly from: CellLevel;
-  readonly level: Level;
-  /** The most severe finding when the alert was raised, without its raw output. */
-  readonly finding: Finding | null;
-  readonly acknowledged: Acknowledgement | null;
-};
-
-/**
- * An entry in the alert file, which outlives the console: one raised alert, or the acknowledgement of all earlier
- * alerts about a subject.
- */
-export type AlertRecord =
-  | {readonly kind: 'raised'; readonly alert: Alert}
-  | {readonly kind: 'acknowledged'; readonly subject: AlertSubject; readonly by: Acknowledgement};
 
 /** Above this limit, the oldest acknowledged alert is dropped, or the oldest alert if none is acknowledged. */
 export const alertLimit = 200;
@@ -129,9 +103,6 @@ function limitAlerts(alerts: readonly Alert[]): readonly Alert[] {
   const dropped = alerts.findLast((one) => !isUnacknowledged(one)) ?? alerts.at(-1);
   return alerts.filter((one) => one !== dropped);
 }
-
-/** The last time the bell rang. The level is kept so that a more severe alert can ring during the pause. */
-export type LastBell = {readonly at: Instant; readonly level: Level};
 
 /** The minimum interval between two bells, so that a flapping cluster does not ring constantly. */
 export const bellPauseMs = 60_000;

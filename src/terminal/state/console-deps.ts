@@ -1,82 +1,27 @@
 // The dependencies that src/terminal/cli/console.ts passes to the console. They are its only access to the outside.
 
-import type {ActionForm, ActionRequest} from '../../base/core/action-form.ts';
+import type {ActionRequest} from '../../base/core/action-form.ts';
 import type {HpchaError} from '../../base/core/error.ts';
 import type {LogLine} from '../../base/core/facts/log-line.ts';
 import type {Incident} from '../../base/core/incident.ts';
-import type {Message, Text} from '../../base/core/message.ts';
-import type {Plan, PlanResult} from '../../base/core/plan.ts';
+import type {Text} from '../../base/core/message.ts';
+import type {Plan} from '../../base/core/plan.ts';
 import type {CommandExchange} from '../../base/core/read-command.ts';
 import type {Instant} from '../../base/core/reading.ts';
-import type {RunCounts, RunEvent, RunResult} from '../../base/core/run-event.ts';
+import type {RunEvent} from '../../base/core/run-event.ts';
 import type {HostName} from '../../base/core/service.ts';
 import type {ProbeId, Snapshot} from '../../base/core/snapshot.ts';
 import type {Judgement} from '../../base/core/verdict.ts';
 import type {WorkloadData, WorkloadQuery} from '../../base/core/workload.ts';
-import type {AlertRecord} from './alerts.ts';
-import type {ConsoleEvent} from './console-event.ts';
+import type {AlertRecord} from './alert.ts';
+import type {ConsoleEvent, LineMeaning} from './console-event.ts';
 import type {ConsoleState} from './console-state.ts';
-import type {LineMeaning} from './line-meaning.ts';
 import type {LogSpan} from './logs.ts';
-import type {ReplayControl} from './replay.ts';
-
-export type PhaseSummary = {
-  readonly number: number;
-  readonly name: string;
-  readonly title: Message;
-};
-
-/** Data that is constant while the console runs. */
-export type ConsoleSummary = {
-  readonly cluster: string;
-  readonly vip: string;
-  /** The operator, as named in run logs and acknowledgements: `root@console1`. */
-  readonly actor: string;
-  readonly lab: boolean;
-  /** In column order. */
-  readonly controllers: readonly HostName[];
-  readonly computeNodes: number;
-  /** The names offered in a choice of compute nodes, at most `nodeNameLimit`. */
-  readonly nodes: readonly string[];
-  readonly phases: readonly PhaseSummary[];
-  /** The actions offered in menus and as fixes. The console has no built-in actions. */
-  readonly actions: readonly ActionForm[];
-};
+import type {ReplayControl} from './reduction.ts';
+import type {ActionPlan, ConsoleSummary, PlanStage, RunSummary} from './summaries.ts';
 
 /** With more compute nodes than this, the name is typed instead of chosen from a list. */
 export const nodeNameLimit = 500;
-
-export type PhaseRange = {readonly from: number; readonly to: number};
-
-/** What one step would do now, as `--dry-run` prints it. */
-export type StepPreview = {
-  readonly step: string;
-  /** `unknown`: the result depends on earlier steps. `fail`: the step would fail now, and `diff` gives the reason. */
-  readonly verdict: 'change' | 'same' | 'unknown' | 'fail';
-  /** A unified diff or a sentence, with secrets masked. Empty if there is nothing to show. */
-  readonly diff: Text;
-};
-
-export type ActionPlan = {readonly result: PlanResult; readonly preview: readonly StepPreview[]};
-
-/** `reading`: all controllers are being probed. `previewing`: the effect of each step is being checked. */
-export type PlanStage = 'reading' | 'previewing';
-
-/** `orphaned`: the Runner process died without releasing the lock. */
-export type RunState = 'running' | 'orphaned' | RunResult;
-
-export type RunSummary = {
-  readonly runId: string;
-  readonly title: Text;
-  readonly actor: string;
-  readonly startedAt: Instant;
-  /** The reason that the operator gave, or null. */
-  readonly reason: string | null;
-  /** Null if the run has not finished or its end time is unknown. */
-  readonly tookMs: number | null;
-  readonly state: RunState;
-  readonly counts: RunCounts | null;
-};
 
 /** The line after Tab completion, and the candidates if the completion is ambiguous. */
 export type Completion = {readonly text: string; readonly candidates: readonly string[]};

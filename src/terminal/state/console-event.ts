@@ -1,5 +1,6 @@
 // Every event that the console can receive, as data. A recorded list of them replays what an operator saw.
 
+import type {ActionRequest} from '../../base/core/action-form.ts';
 import type {CommandId} from '../../base/core/command.ts';
 import type {LogLine} from '../../base/core/facts/log-line.ts';
 import type {Incident} from '../../base/core/incident.ts';
@@ -7,15 +8,15 @@ import type {Text} from '../../base/core/message.ts';
 import type {CommandExchange} from '../../base/core/read-command.ts';
 import type {Instant, ReadError} from '../../base/core/reading.ts';
 import type {RunEvent} from '../../base/core/run-event.ts';
-import type {HostName} from '../../base/core/service.ts';
+import type {HostName, ServiceId} from '../../base/core/service.ts';
 import type {Snapshot} from '../../base/core/snapshot.ts';
 import type {Judgement} from '../../base/core/verdict.ts';
 import type {WorkloadData, WorkloadQuery} from '../../base/core/workload.ts';
-import type {ActionPlan, PlanStage, RunSummary} from './console-deps.ts';
-import type {SiteSummary} from './console-state.ts';
-import type {ReadingRef} from './layers.ts';
-import type {LineMeaning} from './line-meaning.ts';
-import type {ReplayView, ReplayWorld} from './replay.ts';
+import type {ReplayView, SiteSummary} from './console-state.ts';
+import type {PageName, ReadingRef} from './layers.ts';
+import type {ReplayWorld} from './replay.ts';
+import type {ActionPlan, PlanStage, RunSummary} from './summaries.ts';
+import type {WorkloadTab} from './workload-tabs.ts';
 
 /** The range in which the cursor of the top layer can move. Only the view knows it, so it comes with the command. */
 export type Extent = {
@@ -79,3 +80,21 @@ export function isUrgent(event: ConsoleEvent): boolean {
     event.type,
   );
 }
+
+export type LineMeaning =
+  | {readonly kind: 'page'; readonly page: PageName}
+  | {readonly kind: 'service'; readonly service: ServiceId}
+  | {readonly kind: 'controller'; readonly host: HostName}
+  /** An action with the options that the line gives. */
+  | {readonly kind: 'plan'; readonly request: ActionRequest}
+  | {readonly kind: 'begin'; readonly action: string}
+  | {readonly kind: 'run'; readonly runId: string}
+  | {readonly kind: 'mode'; readonly mode: 'watch' | 'operate'}
+  | {readonly kind: 'refresh'}
+  | {readonly kind: 'quit'}
+  /** A page of jobs or nodes, with the filter that the options describe. */
+  | {readonly kind: 'workload'; readonly tab: WorkloadTab; readonly filter: string; readonly days?: number}
+  | {readonly kind: 'job'; readonly id: string}
+  /** A command that has neither a page nor a dialog in the console. */
+  | {readonly kind: 'terminal'; readonly words: readonly string[]; readonly isReadOnly: boolean}
+  | {readonly kind: 'wrong'; readonly what: Text};

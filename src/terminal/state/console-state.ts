@@ -1,26 +1,24 @@
 // The state of the console, and its initial value.
 
+import type {ActionRequest} from '../../base/core/action-form.ts';
 import type {Incident} from '../../base/core/incident.ts';
 import type {CellLevel} from '../../base/core/level.ts';
 import type {Language, Message, Params, Text} from '../../base/core/message.ts';
 import type {CommandExchange} from '../../base/core/read-command.ts';
-import type {Instant} from '../../base/core/reading.ts';
+import type {Instant, ReadError} from '../../base/core/reading.ts';
 import type {HostName} from '../../base/core/service.ts';
 import type {Snapshot} from '../../base/core/snapshot.ts';
 import type {Judgement} from '../../base/core/verdict.ts';
 import type {VipLocation} from '../../base/core/vip-location.ts';
+import type {WorkloadData} from '../../base/core/workload.ts';
 import type {UiTextId} from '../../base/text/console.ts';
-import type {Alert, LastBell} from './alerts.ts';
-import type {ConsoleSummary, RunSummary} from './console-deps.ts';
+import type {Alert, LastBell} from './alert.ts';
 import type {FeedEntry} from './feed.ts';
 import {atStart, type Layer, type ReadingRef} from './layers.ts';
 import {type Logs, noLogs} from './logs.ts';
-import type {Prompt} from './prompt.ts';
-import type {PendingAction} from './reduce-evidence.ts';
-import type {ReplayView} from './replay.ts';
 import type {RunView} from './run-view.ts';
 import {type AllSeries, noSeries} from './series.ts';
-import type {Workload} from './workload.ts';
+import type {ConsoleSummary, RunSummary} from './summaries.ts';
 
 /** The mode only decides what the console offers. Read-only access is enforced by the absence of an `Operator`. */
 export type Mode =
@@ -185,3 +183,70 @@ export function withFeed(state: ConsoleState, entries: readonly FeedEntry[]): Co
   if (entries.length === 0) return state;
   return {...state, feed: [...[...entries].reverse(), ...state.feed].slice(0, feedLimit)};
 }
+
+export function pushLayer(state: ConsoleState, layer: Layer): ConsoleState {
+  return {...state, layers: [...state.layers, layer]};
+}
+
+export function popLayer(state: ConsoleState): ConsoleState {
+  return state.layers.length > 1 ? {...state, layers: state.layers.slice(0, -1)} : state;
+}
+
+export function replaceTop(state: ConsoleState, layer: Layer): ConsoleState {
+  return {...state, layers: [...state.layers.slice(0, -1), layer]};
+}
+
+/** Closes every layer for which `drop` returns true, except the overview. */
+export function dropLayers(state: ConsoleState, drop: (layer: Layer) => boolean): ConsoleState {
+  return {...state, layers: state.layers.filter((layer) => layer.kind === 'overview' || !drop(layer))};
+}
+
+/** Replaces all open pages with this one, so that moving between services does not deepen the stack. */
+export function openPage(state: ConsoleState, layer: Layer): ConsoleState {
+  return {...state, layers: [...state.layers.slice(0, 1), layer]};
+}
+
+export type Prompt =
+  | {
+      readonly kind: 'command';
+      readonly text: string;
+      /** The position in the history. 0 is the newest line, and -1 is the line being typed. */
+      readonly past: number;
+      /** What was typed before the operator started to browse the history. */
+      readonly draft: string;
+      /** The candidates of an ambiguous Tab completion. */
+      readonly candidates: readonly string[];
+      /** Why the last line was rejected. */
+      readonly fault: Text | null;
+    }
+  | {readonly kind: 'filter'; readonly text: string; readonly before: string};
+
+export type ReplayMark = {readonly at: Instant; readonly level: CellLevel};
+
+export type ReplayView = {
+  readonly from: Instant;
+  readonly until: Instant;
+  /** Rounded to whole seconds, so that an otherwise still screen is drawn at most once a second. */
+  readonly at: Instant;
+  readonly speed: number;
+  readonly playing: boolean;
+  /** The times at which something changed. */
+  readonly marks: readonly ReplayMark[];
+};
+
+/** After a failed query, the last result stays visible together with the error. */
+export type WorkloadReading = {
+  readonly last: {readonly data: WorkloadData; readonly at: Instant} | null;
+  readonly error: ReadError | null;
+};
+
+export type Workload = Readonly<Record<string, WorkloadReading>>;
+
+export type PendingAction = {
+  readonly request: ActionRequest;
+  /** The ticket of the dialog whose plan collects the evidence. */
+  readonly ticket: number;
+  /** Null until the Runner has accepted the plan. */
+  readonly runId: string | null;
+  readonly round: number;
+};

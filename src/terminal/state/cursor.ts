@@ -2,8 +2,8 @@
 
 import type {CommandId} from '../../base/core/command.ts';
 import type {Extent} from './console-event.ts';
-import {type ConsoleState, topLayer} from './console-state.ts';
-import {type Cursor, replaceTop} from './layers.ts';
+import {type ConsoleState, replaceTop, topLayer} from './console-state.ts';
+import type {Cursor} from './layers.ts';
 import {moveInLog} from './reduce-logs.ts';
 
 const moves: Partial<Readonly<Record<CommandId, (extent: Extent) => number>>> = {

@@ -8,7 +8,7 @@ import type {Instant} from '../../base/core/reading.ts';
 import {type HostName, type ServiceId, services} from '../../base/core/service.ts';
 import type {Cell, Judgement} from '../../base/core/verdict.ts';
 import {locateVip, type VipLocation} from '../../base/core/vip-location.ts';
-import type {RunState, RunSummary} from './console-deps.ts';
+import type {RunState, RunSummary} from './summaries.ts';
 
 export type CellSummary = {readonly level: CellLevel; readonly reading: Cell['reading']; readonly word: Message};
 

@@ -8,9 +8,8 @@ import type {Instant, ReadError} from '../../base/core/reading.ts';
 import type {HostName, ServiceId} from '../../base/core/service.ts';
 import type {ProbeId} from '../../base/core/snapshot.ts';
 import type {JobFileName, TableTopic} from '../../base/core/workload.ts';
-import type {ActionPlan, PhaseRange, PlanStage} from './console-deps.ts';
-import type {ConsoleState} from './console-state.ts';
 import type {LogFilter} from './log-filter.ts';
+import type {ActionPlan, PhaseRange, PlanStage} from './summaries.ts';
 
 /**
  * The cursor of a layer. In a list it is the key of an item, so that it follows the item when a refresh reorders the
@@ -169,24 +168,18 @@ export type Layer =
 
 export type LayerOf<Kind extends Layer['kind']> = Extract<Layer, {kind: Kind}>;
 
-export function pushLayer(state: ConsoleState, layer: Layer): ConsoleState {
-  return {...state, layers: [...state.layers, layer]};
-}
+/** The pages that can be opened by name after `:`. */
+export const pageNames = [
+  'overview',
+  'runs',
+  'events',
+  'incidents',
+  'sites',
+  'help',
+  'actions',
+  'phases',
+  'logs',
+  'drill',
+] as const;
 
-export function popLayer(state: ConsoleState): ConsoleState {
-  return state.layers.length > 1 ? {...state, layers: state.layers.slice(0, -1)} : state;
-}
-
-export function replaceTop(state: ConsoleState, layer: Layer): ConsoleState {
-  return {...state, layers: [...state.layers.slice(0, -1), layer]};
-}
-
-/** Closes every layer for which `drop` returns true, except the overview. */
-export function dropLayers(state: ConsoleState, drop: (layer: Layer) => boolean): ConsoleState {
-  return {...state, layers: state.layers.filter((layer) => layer.kind === 'overview' || !drop(layer))};
-}
-
-/** Replaces all open pages with this one, so that moving between services does not deepen the stack. */
-export function openPage(state: ConsoleState, layer: Layer): ConsoleState {
-  return {...state, layers: [...state.layers.slice(0, 1), layer]};
-}
+export type PageName = (typeof pageNames)[number];

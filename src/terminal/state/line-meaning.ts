@@ -1,39 +1,19 @@
 // Executes a command that was typed after `:`. The commands are those of the CLI, and src/terminal/cli/console/command-line.ts
 // parses them into a `LineMeaning`.
 
-import type {ActionRequest} from '../../base/core/action-form.ts';
-import type {Text} from '../../base/core/message.ts';
-import type {HostName, ServiceId} from '../../base/core/service.ts';
-import {type ConsoleState, notify} from './console-state.ts';
-import {atStart, openPage} from './layers.ts';
+import type {LineMeaning} from './console-event.ts';
+import {type ConsoleState, notify, openPage} from './console-state.ts';
+import {atStart} from './layers.ts';
 import {addToHistory, type CommandPrompt} from './prompt.ts';
 import {beginAction} from './reduce-action.ts';
 import {toggleOperate} from './reduce-mode.ts';
-import {openPageByName, type PageName, quit} from './reduce-pages.ts';
+import {openPageByName, quit} from './reduce-pages.ts';
 import {requestPlan} from './reduce-plan.ts';
 import {openRun} from './reduce-run.ts';
 import {runInTerminal} from './reduce-terminal.ts';
 import {jobLayer} from './reduce-workload.ts';
 import {type Reduction, withEffect, withoutEffects} from './reduction.ts';
-import {layerOfTab, type WorkloadTab} from './workload-tabs.ts';
-
-export type LineMeaning =
-  | {readonly kind: 'page'; readonly page: PageName}
-  | {readonly kind: 'service'; readonly service: ServiceId}
-  | {readonly kind: 'controller'; readonly host: HostName}
-  /** An action with the options that the line gives. */
-  | {readonly kind: 'plan'; readonly request: ActionRequest}
-  | {readonly kind: 'begin'; readonly action: string}
-  | {readonly kind: 'run'; readonly runId: string}
-  | {readonly kind: 'mode'; readonly mode: 'watch' | 'operate'}
-  | {readonly kind: 'refresh'}
-  | {readonly kind: 'quit'}
-  /** A page of jobs or nodes, with the filter that the options describe. */
-  | {readonly kind: 'workload'; readonly tab: WorkloadTab; readonly filter: string; readonly days?: number}
-  | {readonly kind: 'job'; readonly id: string}
-  /** A command that has neither a page nor a dialog in the console. */
-  | {readonly kind: 'terminal'; readonly words: readonly string[]; readonly isReadOnly: boolean}
-  | {readonly kind: 'wrong'; readonly what: Text};
+import {layerOfTab} from './workload-tabs.ts';
 
 /** Handles a parsed line. An invalid one stays in the prompt to be corrected, and any other closes the prompt. */
 export function handleParsedLine(state: ConsoleState, line: string, meaning: LineMeaning): Reduction {

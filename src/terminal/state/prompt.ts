@@ -1,24 +1,8 @@
 // The prompt on the bottom line, for a command after `:` or a filter after `/`. The page above it stays visible.
 
-import type {Text} from '../../base/core/message.ts';
-import {type ConsoleState, topLayer} from './console-state.ts';
-import {type Layer, replaceTop} from './layers.ts';
+import {type ConsoleState, type Prompt, replaceTop, topLayer} from './console-state.ts';
+import type {Layer} from './layers.ts';
 import {type Reduction, withEffect, withoutEffects} from './reduction.ts';
-
-export type Prompt =
-  | {
-      readonly kind: 'command';
-      readonly text: string;
-      /** The position in the history. 0 is the newest line, and -1 is the line being typed. */
-      readonly past: number;
-      /** What was typed before the operator started to browse the history. */
-      readonly draft: string;
-      /** The candidates of an ambiguous Tab completion. */
-      readonly candidates: readonly string[];
-      /** Why the last line was rejected. */
-      readonly fault: Text | null;
-    }
-  | {readonly kind: 'filter'; readonly text: string; readonly before: string};
 
 export type CommandPrompt = Extract<Prompt, {kind: 'command'}>;
 

@@ -7,9 +7,9 @@
 
 import type {Instant} from '../../base/core/reading.ts';
 import {encodeValue} from '../../base/text/json-codec.ts';
-import type {ConsoleSummary} from './console-deps.ts';
 import type {ConsoleEvent} from './console-event.ts';
 import {deltaOf} from './delta.ts';
+import type {ConsoleSummary} from './summaries.ts';
 
 export const recordingSchema = 1;
 

@@ -10,8 +10,8 @@ import {
 } from '../../base/core/action-form.ts';
 import type {Finding} from '../../base/core/finding.ts';
 import {type HostName, managedServices, type ServiceId, services} from '../../base/core/service.ts';
-import {type ConsoleState, notify, topLayer} from './console-state.ts';
-import {atStart, dropLayers, type Layer, type LayerOf, pushLayer, replaceTop} from './layers.ts';
+import {type ConsoleState, dropLayers, notify, pushLayer, replaceTop, topLayer} from './console-state.ts';
+import {atStart, type Layer, type LayerOf} from './layers.ts';
 import {openPhases} from './reduce-phases.ts';
 import {requestPlan} from './reduce-plan.ts';
 import {commandWords, runInTerminal} from './reduce-terminal.ts';

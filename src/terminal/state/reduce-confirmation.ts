@@ -3,13 +3,13 @@
 
 import type {Plan} from '../../base/core/plan.ts';
 import type {Instant} from '../../base/core/reading.ts';
-import type {ActionPlan} from './console-deps.ts';
-import {type ConsoleState, notify, topLayer} from './console-state.ts';
-import {atStart, type ConfirmLayer, type PlanLayer, popLayer, pushLayer, replaceTop} from './layers.ts';
+import {type ConsoleState, notify, popLayer, pushLayer, replaceTop, topLayer} from './console-state.ts';
+import {atStart, type ConfirmLayer, type PlanLayer} from './layers.ts';
 import {rememberPendingAction} from './reduce-evidence.ts';
 import {notifyNeedsOperateMode} from './reduce-mode.ts';
 import {planOf, withPlanStatus} from './reduce-plan.ts';
 import {type Reduction, withEffect, withoutEffects} from './reduction.ts';
+import type {ActionPlan} from './summaries.ts';
 
 /** The name that confirms this plan: its target, or the cluster if the plan is destructive. */
 export function nameToType(state: ConsoleState, plan: Plan): string {

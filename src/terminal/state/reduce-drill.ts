@@ -1,10 +1,10 @@
 // Opens the page of a drill.
 
-import type {RunSummary} from './console-deps.ts';
-import {type ConsoleState, notify, topLayer} from './console-state.ts';
-import {atStart, pushLayer} from './layers.ts';
+import {type ConsoleState, notify, pushLayer, topLayer} from './console-state.ts';
+import {atStart} from './layers.ts';
 import {openRun} from './reduce-run.ts';
 import {type Reduction, withoutEffects} from './reduction.ts';
+import type {RunSummary} from './summaries.ts';
 
 /** The title of a drill's plan (src/actions/drill.ts). The list of runs has nothing else that identifies a drill. */
 const drillTitle = /^drill D\d+/;

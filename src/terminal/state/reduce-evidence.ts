@@ -1,22 +1,12 @@
 // An action can need evidence before it can be planned. It stays pending while a run collects the evidence, and is then
 // planned again automatically.
 
-import type {ActionRequest} from '../../base/core/action-form.ts';
 import type {RunResult} from '../../base/core/run-event.ts';
-import type {ActionPlan} from './console-deps.ts';
 import {type ConsoleState, notify, topLayer} from './console-state.ts';
 import type {PlanLayer} from './layers.ts';
 import {requestPlan} from './reduce-plan.ts';
 import {type Reduction, withoutEffects} from './reduction.ts';
-
-export type PendingAction = {
-  readonly request: ActionRequest;
-  /** The ticket of the dialog whose plan collects the evidence. */
-  readonly ticket: number;
-  /** Null until the Runner has accepted the plan. */
-  readonly runId: string | null;
-  readonly round: number;
-};
+import type {ActionPlan} from './summaries.ts';
 
 /** Limits how often an action can ask for more evidence, as on the command line. */
 const maxEvidenceRounds = 4;

@@ -2,17 +2,8 @@
 
 import type {CommandId} from '../../base/core/command.ts';
 import type {ConsoleEvent} from './console-event.ts';
-import {type ConsoleState, topLayer} from './console-state.ts';
-import {
-  atStart,
-  type Cursor,
-  type LayerOf,
-  type LogsLayer,
-  openPage,
-  popLayer,
-  pushLayer,
-  replaceTop,
-} from './layers.ts';
+import {type ConsoleState, openPage, popLayer, pushLayer, replaceTop, topLayer} from './console-state.ts';
+import {atStart, type Cursor, type LayerOf, type LogsLayer} from './layers.ts';
 import {allLines, type LogFilter} from './log-filter.ts';
 import {addLines, type LogSpan, logSpans, noLogs} from './logs.ts';
 import {type Effect, type Reduction, withEffect, withoutEffects} from './reduction.ts';

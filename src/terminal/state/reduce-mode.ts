@@ -1,8 +1,8 @@
 // Entering, leaving and expiry of operate mode. Leaving it closes the dialogs that could change the cluster.
 
 import type {Instant} from '../../base/core/reading.ts';
-import {type ConsoleState, notify, operateModeTimeoutMs, withFeed} from './console-state.ts';
-import {atStart, dropLayers, type Layer, pushLayer} from './layers.ts';
+import {type ConsoleState, dropLayers, notify, operateModeTimeoutMs, pushLayer, withFeed} from './console-state.ts';
+import {atStart, type Layer} from './layers.ts';
 
 /** Records a key press: advances the time, renews operate mode and clears the notice. */
 export function afterKeyPress(state: ConsoleState, at: Instant): ConsoleState {

@@ -4,8 +4,8 @@ import type {Finding} from '../../base/core/finding.ts';
 import {type ServiceId, services} from '../../base/core/service.ts';
 import {consequencesOf} from '../../engine/incidents/summary.ts';
 import {openAcknowledge} from './alerts.ts';
-import {type ConsoleState, topLayer} from './console-state.ts';
-import {atStart, openPage, popLayer, pushLayer, type ReadingRef} from './layers.ts';
+import {type ConsoleState, openPage, popLayer, pushLayer, topLayer} from './console-state.ts';
+import {atStart, type PageName, type ReadingRef} from './layers.ts';
 import {findingByKey} from './lists.ts';
 import {withFilter} from './prompt.ts';
 import {readingOfFinding, readingOfItem} from './reading-items.ts';
@@ -16,21 +16,6 @@ import {openPhases} from './reduce-phases.ts';
 import {openRun} from './reduce-run.ts';
 import {type Reduction, withEffect, withoutEffects} from './reduction.ts';
 import {isInProgress} from './run-view.ts';
-
-/** The pages that can be opened by name after `:`. */
-export const pageNames = [
-  'overview',
-  'runs',
-  'events',
-  'incidents',
-  'sites',
-  'help',
-  'actions',
-  'phases',
-  'logs',
-  'drill',
-] as const;
-export type PageName = (typeof pageNames)[number];
 
 export function openPageByName(state: ConsoleState, page: PageName): Reduction {
   const layer = topLayer(state);

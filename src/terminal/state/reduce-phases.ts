@@ -1,8 +1,8 @@
 // The dialog for choosing a range of setup phases.
 
-import type {PhaseRange} from './console-deps.ts';
-import {type ConsoleState, topLayer} from './console-state.ts';
-import {atStart, pushLayer, replaceTop} from './layers.ts';
+import {type ConsoleState, pushLayer, replaceTop, topLayer} from './console-state.ts';
+import {atStart} from './layers.ts';
+import type {PhaseRange} from './summaries.ts';
 
 /** Opens with all phases selected, which is safe because setup is idempotent. Does nothing while a plan is open. */
 export function openPhases(state: ConsoleState): ConsoleState {

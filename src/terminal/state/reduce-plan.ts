@@ -3,11 +3,12 @@
 import type {ActionRequest} from '../../base/core/action-form.ts';
 import type {Plan, PlanResult} from '../../base/core/plan.ts';
 import type {ReadError} from '../../base/core/reading.ts';
-import type {PlanStage} from './console-deps.ts';
 import type {ConsoleEvent} from './console-event.ts';
 import type {ConsoleState} from './console-state.ts';
-import {atStart, type PlanLayer, type PlanStatus, pushLayer} from './layers.ts';
+import {pushLayer} from './console-state.ts';
+import {atStart, type PlanLayer, type PlanStatus} from './layers.ts';
 import {type Reduction, withEffect} from './reduction.ts';
+import type {PlanStage} from './summaries.ts';
 
 /** The plan to run, or null for a refusal. */
 export function planOf(result: PlanResult): Plan | null {

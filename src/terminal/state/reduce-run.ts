@@ -1,14 +1,14 @@
 // Opening, following, cancelling and undoing a run.
 
 import type {ReadError} from '../../base/core/reading.ts';
-import type {RunSummary} from './console-deps.ts';
-import {type ConsoleState, notify, topLayer} from './console-state.ts';
-import {atStart, dropLayers, type LayerOf, pushLayer} from './layers.ts';
+import {type ConsoleState, dropLayers, notify, pushLayer, topLayer} from './console-state.ts';
+import {atStart, type LayerOf} from './layers.ts';
 import {withEvidenceRun} from './reduce-evidence.ts';
 import {notifyNeedsOperateMode} from './reduce-mode.ts';
 import {requestPlan, withPlanStatus} from './reduce-plan.ts';
 import {type Reduction, withEffect, withoutEffects} from './reduction.ts';
 import {emptyRunView, isInProgress} from './run-view.ts';
+import type {RunSummary} from './summaries.ts';
 
 const planDialogs: ReadonlySet<string> = new Set([
   'actions',

@@ -1,8 +1,7 @@
 // Text editing, for confirmations, action options, comments, the log filter and the prompt.
 
 import type {CommandId} from '../../base/core/command.ts';
-import {type ConsoleState, topLayer} from './console-state.ts';
-import {replaceTop} from './layers.ts';
+import {type ConsoleState, replaceTop, topLayer} from './console-state.ts';
 import {acceptPrompt, browseHistory, closePrompt, completePrompt, withPromptText} from './prompt.ts';
 import {withField} from './reduce-confirmation.ts';
 import {filterTerms, withFilterTerms} from './reduce-logs.ts';

@@ -4,18 +4,9 @@ import type {CommandId} from '../../base/core/command.ts';
 import {expandHostlist} from '../../base/core/slurm-hostlist.ts';
 import {jobFiles} from '../../base/core/workload.ts';
 import type {Extent} from './console-event.ts';
-import {type ConsoleState, topLayer} from './console-state.ts';
+import {type ConsoleState, openPage, pushLayer, replaceTop, topLayer} from './console-state.ts';
 import {indexOfItem, moveCursor} from './cursor.ts';
-import {
-  atStart,
-  type JobLayer,
-  type JobsLayer,
-  type Layer,
-  type NodesLayer,
-  openPage,
-  pushLayer,
-  replaceTop,
-} from './layers.ts';
+import {atStart, type JobLayer, type JobsLayer, type Layer, type NodesLayer} from './layers.ts';
 import {actOnSelection, arrayIdOf, jobUnderCursor} from './reduce-selection.ts';
 import {type Reduction, withoutEffects} from './reduction.ts';
 import {jobKey, listedJobs, nodeKey} from './workload-items.ts';

@@ -7,12 +7,10 @@ import type {RunResult} from '../../base/core/run-event.ts';
 import type {Snapshot} from '../../base/core/snapshot.ts';
 import type {Judgement} from '../../base/core/verdict.ts';
 import {raiseAlerts} from './alerts.ts';
-import type {RunSummary} from './console-deps.ts';
 import type {ConsoleEvent} from './console-event.ts';
-import {type ConsoleState, calmSnapshotMaxAgeMs, notify, topLayer, withFeed} from './console-state.ts';
+import {type ConsoleState, calmSnapshotMaxAgeMs, notify, replaceTop, topLayer, withFeed} from './console-state.ts';
 import {judgementFeedEntries, runFeedEntries} from './feed.ts';
 import {rememberCells} from './last-seen.ts';
-import {replaceTop} from './layers.ts';
 import {handleParsedLine} from './line-meaning.ts';
 import {applyCompletion} from './prompt.ts';
 import {reduceCommand} from './reduce-command.ts';
@@ -27,6 +25,7 @@ import {type Reduction, withEffect, withoutEffects} from './reduction.ts';
 import {replayed} from './replay.ts';
 import {foldRun} from './run-view.ts';
 import {recordSeries} from './series.ts';
+import type {RunSummary} from './summaries.ts';
 import {followShownWorkload, receiveWorkload} from './workload.ts';
 
 /** Returns the state after the event, and the effects to perform. */

@@ -5,11 +5,10 @@ import type {ActionRequest} from '../../base/core/action-form.ts';
 import type {Incident} from '../../base/core/incident.ts';
 import type {Plan} from '../../base/core/plan.ts';
 import type {WorkloadQuery} from '../../base/core/workload.ts';
-import type {AlertRecord} from './alerts.ts';
+import type {AlertRecord} from './alert.ts';
 import type {ConsoleState} from './console-state.ts';
 import type {ReadingRef} from './layers.ts';
 import type {LogSpan} from './logs.ts';
-import type {ReplayControl} from './replay.ts';
 
 export type Reduction = {readonly state: ConsoleState; readonly effects: readonly Effect[]};
 
@@ -50,3 +49,7 @@ export type Effect =
   | {readonly type: 'run-in-terminal'; readonly words: readonly string[]}
   | {readonly type: 'redraw'}
   | {readonly type: 'quit'};
+
+export const replayControls = ['pause', 'back', 'forward', 'earlier', 'later', 'faster', 'slower'] as const;
+
+export type ReplayControl = (typeof replayControls)[number];

@@ -3,10 +3,10 @@
 import type {Instant} from '../../base/core/reading.ts';
 import type {RunEvent} from '../../base/core/run-event.ts';
 import type {ConsoleEvent} from './console-event.ts';
-import {type ConsoleState, initialState} from './console-state.ts';
+import {type ConsoleState, initialState, type ReplayMark} from './console-state.ts';
 import type {RecordingHead} from './recording.ts';
 import {reduce} from './reduce.ts';
-import {type ReplayMark, type ReplayWorld, worldOf} from './replay.ts';
+import {type ReplayWorld, worldOf} from './replay.ts';
 
 export type RecordedEvent = {readonly at: Instant; readonly event: ConsoleEvent};
 export type Recording = {readonly head: RecordingHead; readonly events: readonly RecordedEvent[]};

@@ -1,24 +1,9 @@
 // The console's state and keys during a replay: the position in the recording, and the cluster at that time.
 
 import type {CommandId} from '../../base/core/command.ts';
-import type {CellLevel} from '../../base/core/level.ts';
-import type {Instant} from '../../base/core/reading.ts';
-import type {ConsoleState} from './console-state.ts';
-import {type Reduction, withEffect, withoutEffects} from './reduction.ts';
+import type {ConsoleState, ReplayView} from './console-state.ts';
+import {type Reduction, replayControls, withEffect, withoutEffects} from './reduction.ts';
 import {emptyRunView} from './run-view.ts';
-
-export type ReplayMark = {readonly at: Instant; readonly level: CellLevel};
-
-export type ReplayView = {
-  readonly from: Instant;
-  readonly until: Instant;
-  /** Rounded to whole seconds, so that an otherwise still screen is drawn at most once a second. */
-  readonly at: Instant;
-  readonly speed: number;
-  readonly playing: boolean;
-  /** The times at which something changed. */
-  readonly marks: readonly ReplayMark[];
-};
 
 /** The parts of the state that describe the cluster, as opposed to the viewer's navigation. */
 const clusterStateKeys = [
@@ -36,9 +21,6 @@ const clusterStateKeys = [
 ] as const satisfies readonly (keyof ConsoleState)[];
 
 export type ReplayWorld = Pick<ConsoleState, (typeof clusterStateKeys)[number]>;
-
-export const replayControls = ['pause', 'back', 'forward', 'earlier', 'later', 'faster', 'slower'] as const;
-export type ReplayControl = (typeof replayControls)[number];
 
 export function worldOf(state: ConsoleState): ReplayWorld {
   const {judgement, snapshot, calm, series, lastWords, feed, incidents, runs, unheard, now, zoneOffsetMinutes} = state;

@@ -1,20 +1,11 @@
 // What the open pages for jobs and nodes have read. Slurm is queried only for the page on top, and a result is dropped
 // when its page closes.
 
-import type {Instant, ReadError} from '../../base/core/reading.ts';
-import type {WorkloadData, WorkloadQuery} from '../../base/core/workload.ts';
+import type {WorkloadQuery} from '../../base/core/workload.ts';
 import type {ConsoleEvent} from './console-event.ts';
-import {type ConsoleState, topLayer} from './console-state.ts';
+import {type ConsoleState, topLayer, type WorkloadReading} from './console-state.ts';
 import type {Layer} from './layers.ts';
 import {type Reduction, withEffect, withoutEffects} from './reduction.ts';
-
-/** After a failed query, the last result stays visible together with the error. */
-export type WorkloadReading = {
-  readonly last: {readonly data: WorkloadData; readonly at: Instant} | null;
-  readonly error: ReadError | null;
-};
-
-export type Workload = Readonly<Record<string, WorkloadReading>>;
 
 export function queryOf(layer: Layer): WorkloadQuery | null {
   switch (layer.kind) {

@@ -6,7 +6,7 @@ import path from 'node:path';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {openMemory} from '../../../src/terminal/cli/console/console-memory.ts';
 import {storedLines} from '../../../src/terminal/cli/console/stored-lines.ts';
-import type {Alert} from '../../../src/terminal/state/alerts.ts';
+import type {Alert} from '../../../src/terminal/state/alert.ts';
 
 let folder = '';
 beforeEach(() => {

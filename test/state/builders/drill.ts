@@ -2,9 +2,8 @@
 
 import {canaryStreams} from '../../../src/actions/drills/canaries.ts';
 import type {DrillSpec, DrillState} from '../../../src/base/core/drill/drill.ts';
-import type {StreamTick} from '../../../src/base/core/drill/live-drill.ts';
 import type {Plan} from '../../../src/base/core/plan.ts';
-import type {RunEvent} from '../../../src/base/core/run-event.ts';
+import type {RunEvent, StreamTick} from '../../../src/base/core/run-event.ts';
 import type {ConsoleEvent} from '../../../src/terminal/state/console-event.ts';
 import {labConfig} from '../../support/lab-config.ts';
 import {startOfTest} from './judgement.ts';

@@ -3,10 +3,10 @@
 import type {Operation} from '../../../src/base/core/operation.ts';
 import type {Danger, Plan, Step} from '../../../src/base/core/plan.ts';
 import {forms} from '../../../src/base/text/action-forms.ts';
-import type {ActionPlan, ConsoleSummary} from '../../../src/terminal/state/console-deps.ts';
 import type {ConsoleEvent} from '../../../src/terminal/state/console-event.ts';
 import {type ConsoleState, initialState} from '../../../src/terminal/state/console-state.ts';
 import {reduce} from '../../../src/terminal/state/reduce.ts';
+import type {ActionPlan, ConsoleSummary} from '../../../src/terminal/state/summaries.ts';
 import {startOfTest, threeHosts, vip} from './judgement.ts';
 
 const phaseNames = ['prepare', 'glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived', 'web', 'verify'];

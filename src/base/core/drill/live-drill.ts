@@ -1,18 +1,8 @@
 // The state of a running drill, derived from the events of its run. It needs no clock, so a replay gives the same
 // state.
 
-import type {RunEvent} from '../run-event.ts';
+import type {RunEvent, StreamTick} from '../run-event.ts';
 import type {DrillSpec, DrillState} from './drill.ts';
-
-/** One stream's acknowledgements and failures since the previous tick. */
-export type StreamTick = {
-  readonly id: string;
-  readonly acks: number;
-  readonly fails: number;
-  readonly sinceAckMs: number;
-  /** The longest gap between two acknowledgements that ended since the previous tick. It is absent in old run logs. */
-  readonly longestMs?: number;
-};
 
 export type DrillTick = {readonly at: number; readonly streams: readonly StreamTick[]};
 

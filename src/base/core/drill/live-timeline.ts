@@ -1,8 +1,9 @@
 // The timeline that the console draws for a running drill: one row per stream or service, with the longest outage so
 // far.
 
+import type {StreamTick} from '../run-event.ts';
 import {type CanaryService, canaryServices, type StreamSpec} from './drill.ts';
-import type {LiveDrill, StreamTick} from './live-drill.ts';
+import type {LiveDrill} from './live-drill.ts';
 import type {SliceKind} from './timeline.ts';
 
 export type LiveRow = {

@@ -1,9 +1,9 @@
 // Translates the node list of a legacy partition. It is often a pattern copied from an example that matches no host.
 
 import {t} from '../../../base/text/phrases.ts';
+import type {Context} from './context.ts';
 import type {LegacyHost} from './old-file.ts';
 import {nonEmptyText, parseBoolean} from './old-file.ts';
-import type {Context} from './values.ts';
 
 /**
  * Returns `ALL` or the listed nodes that exist. If none exists, returns the nodes that the partition was probably meant

@@ -1,7 +1,6 @@
 // The SSH password that a legacy file may contain. It is used for the first login, before a key is installed.
 
 import {Secret} from '../../../base/core/secret.ts';
-import type {LoadedConfig} from '../load.ts';
 import type {Variables} from '../substitute.ts';
 import {substitute} from '../substitute.ts';
 import type {YamlSource} from '../yaml-source.ts';
@@ -12,7 +11,7 @@ import type {Translation} from './translate.ts';
  * `cluster_info.ssh_password` with its variables substituted, or null. It is only for logging in, and must never appear
  * in a plan, a file or an import.
  */
-export function sshPasswordOf(loaded: Pick<LoadedConfig, 'sshPassword'>): Secret | null {
+export function sshPasswordOf(loaded: {readonly sshPassword?: Secret | undefined}): Secret | null {
   return loaded.sshPassword ?? null;
 }
 

@@ -9,6 +9,7 @@ import {nearestWord} from '../nearest.ts';
 import type {Variables} from '../substitute.ts';
 import type {YamlSource} from '../yaml-source.ts';
 import {messageAt} from '../yaml-source.ts';
+import type {Context} from './context.ts';
 import {matchPath, patternName, targetPath} from './key-pattern.ts';
 import {missingValues} from './missing-values.ts';
 import {OldFile, valueAt} from './old-file.ts';
@@ -18,7 +19,6 @@ import type {UsualNames} from './section-aliases.ts';
 import {usualNames} from './section-aliases.ts';
 import {TargetTree} from './target-tree.ts';
 import {translatedSource} from './translated-source.ts';
-import type {Context} from './values.ts';
 
 export type Translation = {
   /** Has the structure of the current format, but the positions and key names of the legacy file. */

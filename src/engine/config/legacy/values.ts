@@ -1,24 +1,9 @@
 // Converts values of a legacy file to the current format. A conversion returns undefined if nothing should be written.
 
-import type {Text} from '../../../base/core/message.ts';
 import {t} from '../../../base/text/phrases.ts';
-import type {KeyPath} from '../message.ts';
-import type {OldFile} from './old-file.ts';
+import type {Context} from './context.ts';
 import {nonEmptyText, parseBoolean} from './old-file.ts';
 import {nodesOfPartition} from './partition-nodes.ts';
-
-/** The path of a value, the file that contains it, and functions to report problems with it. */
-export type Context = {
-  readonly old: OldFile;
-  readonly path: KeyPath;
-  /** Reports something that needs a decision. The translation continues. */
-  readonly warn: (what: Text, hint: Text) => void;
-  /** Reports a value that cannot be translated. */
-  readonly refuse: (what: Text, hint: Text) => void;
-
-  /** Omits the list item that contains the key. */
-  readonly leaveOut: () => void;
-};
 
 export type Convert = (value: unknown, context: Context) => unknown;
 

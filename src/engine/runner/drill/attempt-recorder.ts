@@ -2,8 +2,8 @@
 
 import type {Attempt} from '../../../base/core/drill/attempt.ts';
 import type {StreamSpec} from '../../../base/core/drill/drill.ts';
-import type {StreamTick} from '../../../base/core/drill/live-drill.ts';
 import {isStable} from '../../../base/core/drill/measure.ts';
+import type {StreamTick} from '../../../base/core/run-event.ts';
 import type {AttemptLog} from './attempt-log.ts';
 import type {RecordedAttempt} from './stream.ts';
 

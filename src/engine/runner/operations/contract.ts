@@ -9,7 +9,6 @@ import type {Permit} from '../../../base/core/permit.ts';
 import type {SecretValues} from '../../../base/core/secret.ts';
 import {t} from '../../../base/text/phrases.ts';
 import type {HostInspector, HostWriter, Output} from '../../transport/host.ts';
-import type {ProgramSource} from '../send-file.ts';
 import {retryWhileGlusterLocked} from './gluster-retry.ts';
 
 /** What an inspection needs. A dry run has only this context. */
@@ -104,3 +103,6 @@ export function lastLines(text: string, count: number): string {
     .map((line) => line.slice(0, 300))
     .join('\n');
 }
+
+/** Provides the local path of this build's executable, or the reason why there is none. */
+export type ProgramSource = () => Promise<{readonly path: string} | {readonly path: null; readonly why: Text}>;

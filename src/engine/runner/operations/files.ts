@@ -3,7 +3,7 @@
 
 import type {FileOperation, FilesOperation, ManagedFile} from '../../../base/core/operation.ts';
 import {revealContent} from '../../../base/core/secret.ts';
-import type {FileRead} from '../../transport/root-files.ts';
+import type {FileRead} from '../../transport/host.ts';
 import {type ApplyContext, type InspectContext, type OperationKind, runOrThrow} from './contract.ts';
 import {maskedDiff} from './masked-diff.ts';
 

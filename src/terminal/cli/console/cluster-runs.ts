@@ -10,7 +10,8 @@ import {followJournal} from '../../../engine/runner/record/follow-journal.ts';
 import {stateDirectory} from '../../../engine/runner/record/run-directory.ts';
 import type {RunMeta} from '../../../engine/runner/record/run-meta.ts';
 import {listMetas, readMeta, runState} from '../../../engine/runner/record/run-meta.ts';
-import type {RunSummary, Stop} from '../../state/console-deps.ts';
+import type {Stop} from '../../state/console-deps.ts';
+import type {RunSummary} from '../../state/summaries.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 

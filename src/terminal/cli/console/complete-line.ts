@@ -1,7 +1,8 @@
 // Tab completion for the console's `:` command line.
 
 import {services} from '../../../base/core/service.ts';
-import type {Completion, ConsoleSummary} from '../../state/console-deps.ts';
+import type {Completion} from '../../state/console-deps.ts';
+import type {ConsoleSummary} from '../../state/summaries.ts';
 import {nextWords} from '../next-words.ts';
 import {commandTree, firstWords} from './command-line.ts';
 

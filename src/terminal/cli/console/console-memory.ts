@@ -10,7 +10,7 @@ import {services} from '../../../base/core/service.ts';
 import {storedFinding, storedIncident, storedLevel} from '../../../base/core/stored-incident.ts';
 import {parseAnyStored} from '../../../base/text/stored.ts';
 import {stateDirectory} from '../../../engine/runner/record/run-directory.ts';
-import type {Alert, AlertRecord} from '../../state/alerts.ts';
+import type {Alert, AlertRecord} from '../../state/alert.ts';
 import {alertLimit, foldAlerts} from '../../state/alerts.ts';
 import type {ConsoleDeps} from '../../state/console-deps.ts';
 import {historyLimit} from '../../state/prompt.ts';

@@ -6,9 +6,9 @@ import {join} from 'node:path';
 import {constants, createGzip} from 'node:zlib';
 import {stateDirectory} from '../../../engine/runner/record/run-directory.ts';
 import {version} from '../../../version.ts';
-import type {ConsoleSummary} from '../../state/console-deps.ts';
 import type {ConsoleEvent} from '../../state/console-event.ts';
 import {RecordLines} from '../../state/recording.ts';
+import type {ConsoleSummary} from '../../state/summaries.ts';
 
 /** A file is closed at this size or age. With the number of retained files, a cluster uses at most 64 MiB. */
 const maxFileBytes = 8 * 1024 * 1024;

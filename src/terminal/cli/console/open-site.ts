@@ -6,7 +6,7 @@ import type {EffectPerformer, EffectTargets} from '../../state/perform-effects.t
 import {performEffects, readError} from '../../state/perform-effects.ts';
 import type {Store} from '../../state/store.ts';
 import {createStore} from '../../state/store.ts';
-import type {ConsoleSite, RunConsoleOptions} from './run-console.ts';
+import type {ConsoleSite, RunConsoleOptions} from './console-site.ts';
 
 export type OpenSite = {readonly deps: ConsoleDeps; readonly store: Store; readonly effects: EffectPerformer};
 

@@ -8,8 +8,9 @@ import type {Plan} from '../../../base/core/plan.ts';
 import {type ConsoleState, topLayer} from '../../state/console-state.ts';
 import type {Layer} from '../../state/layers.ts';
 import {eventLines} from '../run/event-lines.ts';
+import type {ConsoleSite, RunConsoleOptions} from './console-site.ts';
 import {feedSite, openSite, type SiteTargets, tickMs} from './open-site.ts';
-import {type ConsoleSite, onSignals, type RunConsoleOptions} from './run-console.ts';
+import {onSignals} from './run-console.ts';
 import {siteFront} from './sites.ts';
 
 export type PlainConsoleOptions = Pick<RunConsoleOptions, 'sites' | 'mode' | 'choice'> & {

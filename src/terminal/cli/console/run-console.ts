@@ -1,45 +1,17 @@
 // Runs the full-screen console: feeds it ticks, terminal sizes, judgements and signals, and restores the terminal on
 // exit.
 
-import type {Incident} from '../../../base/core/incident.ts';
 import {keepHeapSmall} from '../../../base/system/keep-heap-small.ts';
-import type {Alert} from '../../state/alerts.ts';
-import type {ConsoleDeps} from '../../state/console-deps.ts';
 import {runInProgress} from '../../state/reduce-pages.ts';
 import type {Store} from '../../state/store.ts';
 import {ringOn} from './bell.ts';
+import type {ConsoleTerminal, RunConsoleOptions} from './console-site.ts';
 import type {OpenSite, SiteTargets} from './open-site.ts';
 import {feedSite, openSite, tickMs} from './open-site.ts';
 import type {SiteFront} from './sites.ts';
 import {siteFront} from './sites.ts';
-import type {ScreenChoice} from './terminal.ts';
 import {runTerminalCommand} from './terminal-command.ts';
 import {unblockTerminal} from './unblock-terminal.ts';
-
-export type ConsoleTerminal = {
-  readonly stdin: NodeJS.ReadStream;
-  readonly stdout: NodeJS.WriteStream;
-  readonly stderr: NodeJS.WriteStream;
-};
-
-/** One cluster, with the state that earlier sessions stored. */
-export type ConsoleSite = {
-  readonly deps: ConsoleDeps;
-  readonly history?: readonly string[];
-  readonly alerts?: readonly Alert[];
-  readonly incidents?: readonly Incident[];
-};
-
-export type RunConsoleOptions = {
-  /** The first site is shown initially. */
-  readonly sites: readonly [ConsoleSite, ...ConsoleSite[]];
-  readonly mode: 'watch' | 'operate' | 'watch-only';
-  readonly bell: boolean;
-  readonly choice: ScreenChoice;
-  readonly terminal: ConsoleTerminal;
-  /** Called before the console closes because a command has changed the configuration file. */
-  readonly onConfigChanged?: () => void;
-};
 
 /** After a signal, the process exits after this time even if the terminal has not read the final output. */
 const exitGraceMs = 1000;

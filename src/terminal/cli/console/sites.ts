@@ -3,9 +3,9 @@
 
 import {locateVip} from '../../../base/core/vip-location.ts';
 import {countOpenAlerts} from '../../state/alerts.ts';
+import type {LineMeaning} from '../../state/console-event.ts';
 import type {ConsoleState, SiteSummary} from '../../state/console-state.ts';
 import {topLayer} from '../../state/console-state.ts';
-import type {LineMeaning} from '../../state/line-meaning.ts';
 import type {Store} from '../../state/store.ts';
 import {sameValue} from '../../state/visible-change.ts';
 import type {OpenSite} from './open-site.ts';

@@ -6,7 +6,7 @@ import type {RunEvent} from '../../../base/core/run-event.ts';
 import {t} from '../../../base/text/phrases.ts';
 import type {ConsoleDeps, ReplaySource, Stop} from '../../state/console-deps.ts';
 import type {ConsoleEvent} from '../../state/console-event.ts';
-import type {ReplayControl} from '../../state/replay.ts';
+import type {ReplayControl} from '../../state/reduction.ts';
 import type {Recording} from '../../state/replay-player.ts';
 import {ReplayPlayer} from '../../state/replay-player.ts';
 import {readLine} from '../console/command-line.ts';

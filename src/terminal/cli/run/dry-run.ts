@@ -8,7 +8,7 @@ import {countsLine} from '../../../base/core/run-progress.ts';
 import {runText} from '../../../base/text/commands.ts';
 import {previewPlan} from '../../../engine/runner/preview.ts';
 import {freshProgram} from '../own-program.ts';
-import type {Invocation, Planned} from './plan-and-run.ts';
+import type {Invocation, Planned} from './invocation.ts';
 import {planText, previewCounts, previewText} from './plan-text.ts';
 import type {Session} from './session.ts';
 

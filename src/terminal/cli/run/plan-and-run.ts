@@ -10,39 +10,20 @@ import type {Snapshot} from '../../../base/core/snapshot.ts';
 import {retry} from '../../../base/system/retry.ts';
 import {runText} from '../../../base/text/commands.ts';
 import {findingText} from '../../../engine/findings/catalogue.ts';
-import type {ActionRequest} from '../../../engine/operate/plan-action.ts';
 import {startRun} from '../../../engine/operate/start-run.ts';
 import {lockedError} from '../../../engine/runner/lock/read-locks.ts';
 import type {CliIo} from '../io.ts';
 import {languageOf} from '../language.ts';
-import type {CommandOptions} from '../options.ts';
 import {freshProgram} from '../own-program.ts';
 import {confirmPlan} from './confirm-plan.ts';
 import {dryRun} from './dry-run.ts';
 import {firstPasswordText} from './first-password.ts';
-import type {RunSummary} from './follow-run.ts';
 import {attachRun} from './follow-run.ts';
+import type {Invocation, Planned} from './invocation.ts';
 import {loginErrorOf} from './login-error.ts';
 import {evidenceLines, lossText, noteText, planText, refusalText} from './plan-text.ts';
-import type {RunFlags} from './run-flags.ts';
 import type {Session} from './session.ts';
 import {withSession} from './session.ts';
-
-export type Invocation = {
-  readonly request: ActionRequest;
-  readonly options: CommandOptions;
-  readonly flags: RunFlags;
-  /** Set for rolling commands such as `setup` and `start`, whose disruptive plans need only --yes. */
-  readonly rolling: boolean;
-  /** Another run follows this one. If this one succeeds, it prints no JSON. */
-  readonly prelude?: true;
-  /** Runs when there is a plan, before it is shown. */
-  readonly planned?: (session: Session, snapshot: Snapshot, language: Language) => Promise<void>;
-  /** Local work to do after the plan is confirmed and before it starts. */
-  readonly confirmed?: () => Promise<void>;
-  /** Additional output for the finished run. */
-  readonly summary?: RunSummary;
-};
 
 /** The number of runs that may collect evidence before planning is given up. */
 const maxEvidenceRuns = 4;
@@ -153,7 +134,6 @@ function refusalJson({findings, evidence}: Extract<PlanResult, {kind: 'refusal'}
   return {schema: 1, refused: true, findings, ...(evidence === undefined ? {} : {evidence})};
 }
 
-export type Planned = Exclude<PlanResult, {kind: 'refusal'}>;
 type NeedsEvidence = Extract<PlanResult, {kind: 'needs-evidence'}>;
 
 export async function runPlan(
