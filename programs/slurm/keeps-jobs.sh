@@ -1,9 +1,10 @@
 # Fails if the slurm.conf on stdin would make slurmctld kill jobs when it restarts (read_config.c, _sync_jobs_to_conf;
 # docs/configure/slurm.md#changes-that-would-kill-jobs).
-# usage: BIN SLURM-CONF
+# usage: BIN SLURM-CONF [DRAINED-NODES]
+# Jobs on DRAINED-NODES do not count, because the caller waits for them.
 set -euf
 export LC_ALL=C
-bin=$1 conf=$2
+bin=$1 conf=$2 drained=${3:-}
 [ -e "$conf" ] || exit 0
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -77,6 +78,11 @@ if ! timeout 20 "${bin}squeue" --noheader --all --format='%T %P %N' >queue; then
     fail "Slurm does not respond, and it would kill any jobs in these partitions: $(first_of dropped). Keep them in slurm.partitions until Slurm runs."
   [ ! -s plugins ] || fail "Slurm does not respond, and a new $(first_of plugins) would delete its queue. Keep the old value until Slurm runs."
   exit 0
+fi
+if [ -n "$drained" ]; then
+  timeout 20 "${bin}squeue" --noheader --all --format='%T %P %N' --nodelist="$drained" >awaited
+  grep -vxFf awaited queue >others || [ $? -eq 1 ]
+  mv others queue
 fi
 [ -s queue ] || exit 0
 [ ! -s plugins ] || fail "A new $(first_of plugins) would delete all jobs. Change it when the queue is empty."

@@ -11,6 +11,7 @@ import {shellProgram, waitOnly} from './command-operations.ts';
 import {hostnames} from './hostnames.ts';
 import {type HostStep, inSequence, type PlanFragment, stageFragment} from './plan-fragment.ts';
 import {surveyOf} from './platform.ts';
+import {trialSteps} from './trial-steps.ts';
 
 const preflightStages = ['archive-host-key', 'preflight'];
 
@@ -30,7 +31,7 @@ const validations = [
 export function withPreflight({stages, steps}: PlanFragment, observed: Observed, phase: number): PlanFragment {
   const moved = new Set(steps.filter((step) => canValidateFirst(step, observed)));
   const repeated = steps.filter((step) => jobChecks.some((program) => runs(step, program)));
-  const checks = [...moved, ...repeated, ...conflictChecks(steps, observed)];
+  const checks = [...moved, ...repeated, ...trialSteps(steps, observed.config), ...conflictChecks(steps, observed)];
   const remaining = moved.size === 0 ? steps : steps.filter((step) => !moved.has(step));
   const used = new Set(remaining.map(({stage}) => stage));
   return inSequence(stageFragment('preflight', t('run the checks that precede any change'), checks, {phase}), {
@@ -49,6 +50,16 @@ export function splitPreflight({stages, steps}: PlanFragment): {
     steps: steps.filter(({stage}) => preflightStages.includes(stage) === isPreflight),
   });
   return {preflight: part(true), rest: part(false)};
+}
+
+/** Lets the checks pass for jobs on `nodes`, a host list. The caller waits for those jobs before it changes anything else. */
+export function ignoringJobsOn(nodes: string, {stages, steps}: PlanFragment): PlanFragment {
+  const adapted = steps.map((step): Step => {
+    const {operation} = step;
+    if (!runs(step, 'slurm/keeps-jobs') || operation.kind !== 'verify' || operation.act.via !== 'exec') return step;
+    return {...step, operation: {...operation, act: {...operation.act, argv: [...operation.act.argv, nodes]}}};
+  });
+  return {stages, steps: adapted};
 }
 
 function runs({operation}: Step, program: string): boolean {

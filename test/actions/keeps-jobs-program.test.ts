@@ -77,3 +77,18 @@ it('allows a harmless change but not the removal of a partition while Slurm does
   expect(check(`${current}MinJobAge=60\n`, {partitions: null})).toBe('passes');
   expect(check(current.replace('normal', 'batch'), {partitions: null})).toMatch(/does not respond.*: normal\./);
 });
+
+it.each([
+  ['RUNNING normal n2', /^$/],
+  ['RUNNING normal n1', /nodes.*: n1\./],
+])('ignores the jobs on nodes that are drained next, in a queue that also has %s', (other, refusal) => {
+  const host = scratchHost(
+    {
+      squeue: `echo 'RUNNING normal n2'; case $* in *--nodelist=n2) ;; *) echo '${other}' ;; esac`,
+      scontrol: `echo "$3" | tr , '\\n'`,
+    },
+    {'slurm.conf': current, wanted: current.replace('n1,n2 CPUs=4', 'n1 CPUs=8')},
+  );
+  const program = `exec <wanted\n${programText('slurm/keeps-jobs.sh')}`;
+  expect(host.run(program, '', `${host.root}/slurm.conf`, 'n2').stderr).toMatch(refusal);
+});

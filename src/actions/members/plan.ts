@@ -29,8 +29,8 @@ import {describeChange, type MembershipChange, type MembershipInput} from './cha
 import {type LeaseRebuild, planLeaseRebuild, promoteRedisReplica} from './from-minority.ts';
 import {membershipBlockers} from './refusals.ts';
 import {
+  checkThenDrain,
   disableRemovedHosts,
-  drainRemovedComputeNodes,
   planMaintenanceOfRemovedController,
   raiseGaleraTimeouts,
   resetSentinels,
@@ -52,9 +52,8 @@ type PlannedParts = {
 function orderedStages(change: MembershipChange, {maintenance, volume, setup, lease}: PlannedParts): PlanFragment {
   const {preflight, rest} = splitPreflight(setup);
   return inSequence(
-    // 1. Let the jobs on removed compute nodes finish. Only then can the checks of `setup` find that no job is killed.
-    drainRemovedComputeNodes(change),
-    preflight,
+    // 1. Run the checks of `setup`, and let the jobs on removed compute nodes finish.
+    checkThenDrain(change, preflight),
     // 2. With more than three Galera members, give them more time to agree on a new membership. `setup` writes
     //    the same timeouts to the settings, so they stay.
     raiseGaleraTimeouts(change),

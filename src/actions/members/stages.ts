@@ -21,6 +21,7 @@ import {viewChangeOptions} from '../mariadb/evs-options.ts';
 import type {PlanFragment} from '../plan-fragment.ts';
 import {inSequence, noStages, stageFragment} from '../plan-fragment.ts';
 import {surveyOf} from '../platform.ts';
+import {ignoringJobsOn} from '../preflight.ts';
 import {runsAnyService} from '../runs-any-service.ts';
 import {drainSteps} from '../slurm/leave-node.ts';
 import {stopSlurm} from '../slurm/stop.ts';
@@ -37,22 +38,22 @@ function disableUnits(...patterns: readonly string[]): Operation {
   return idempotentProgram('members/retire', 'retire', ...patterns);
 }
 
-export function drainRemovedComputeNodes({
-  snapshot,
-  config,
-  target,
-  removedComputeNodes,
-}: MembershipChange): PlanFragment {
+/** Runs `preflight`, and only then drains the removed compute nodes, so that a refusal leaves them in service. */
+export function checkThenDrain(
+  {snapshot, config, target, removedComputeNodes}: MembershipChange,
+  preflight: PlanFragment,
+): PlanFragment {
   const [on] = hostnames(controllersWith(target, 'slurm'));
   // After a run that failed late, Slurm no longer knows the removed nodes.
   const isStillInSlurm = readingValue(snapshot.shared.slurmCluster)?.nodesTotal !== slurmNodes(target).length;
   const removed = new Set(removedComputeNodes);
   const toDrain = hostnames(slurmNodes(config)).filter((host) => removed.has(host));
-  if (on === undefined || toDrain.length === 0 || !isStillInSlurm) return noStages;
-  return stageFragment(
-    'members-drain',
-    t('drain the nodes and wait for their jobs'),
-    drainSteps(on, compressHostlist(toDrain), 'being removed from the cluster', config),
+  if (on === undefined || toDrain.length === 0 || !isStillInSlurm) return preflight;
+  const nodes = compressHostlist(toDrain);
+  const drain = drainSteps(on, nodes, 'being removed from the cluster', config);
+  return inSequence(
+    ignoringJobsOn(nodes, preflight),
+    stageFragment('members-drain', t('drain the nodes and wait for their jobs'), drain),
   );
 }
 
