@@ -14,7 +14,7 @@ import {criticalFinding, notTriedYet} from '../common-findings.ts';
 import {unmountStep} from '../glusterfs/stop.ts';
 import {hostnames} from '../hostnames.ts';
 import {withLossesStated} from '../outdated-file/losses.ts';
-import {inSequence, noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
+import {type HostStep, inSequence, noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {plannedHosts, surveyOf} from '../platform.ts';
 import {platformNotes} from '../platform-findings.ts';
 import {progressMarkers, runOnce} from '../progress-markers.ts';
@@ -99,7 +99,7 @@ export function planRelease(context: ReleaseContext): PlanResult {
           installPackages(context, from, pendingHosts),
         ),
         mayLose: t(
-          'All services are down for 10 to 30 minutes, or longer if Slurm has a large database to convert. After the packages are installed, the only rollback is a restore from the backup.',
+          'All services are down for 10 to 30 minutes per controller, and longer if Slurm has a large database to convert. After the packages are installed, the only rollback is a restore from the backup.',
         ),
         notes: releaseNotes(context, hosts),
         evidence: versionsTable(context),
@@ -141,24 +141,39 @@ function blockServices({config, input}: ReleaseContext, hosts: readonly HostName
   );
 }
 
+/**
+ * A host that loses power while dpkg replaces libc6 may not boot again, and so may one that gets a broken package. The
+ * controllers have the data, so only one is at risk at a time. One compute node goes ahead of the others.
+ */
 function installPackages(
   {config, input: {to}}: ReleaseContext,
   from: string,
   hosts: readonly HostName[],
 ): PlanFragment {
-  return stageFragment(
-    'upgrade-packages',
-    t('upgrade the packages (to roll back, restore the backup on the old release)'),
-    hosts.flatMap((on) => [
-      {
-        on,
-        title: t('switch the APT sources to {to}', {to}),
-        operation: runOnce('switched', shellProgram('upgrade/sources', 'switch', from, to)),
-        timeoutMs: timeouts.packages,
-      },
-      releaseUpgradeStep(on),
-      restartDaemonsStep(config, on, 'installed'),
-    ]),
+  const stepsOn = (on: HostName): readonly HostStep[] => [
+    {
+      on,
+      title: t('switch the APT sources to {to}', {to}),
+      operation: runOnce('switched', shellProgram('upgrade/sources', 'switch', from, to)),
+      timeoutMs: timeouts.packages,
+    },
+    releaseUpgradeStep(on),
+    restartDaemonsStep(config, on, 'installed'),
+  ];
+  const controllers = hosts.filter((host) => controllerNamed(config, host) !== undefined);
+  const nodes = hosts.filter((host) => !controllers.includes(host));
+  return inSequence(
+    stageFragment(
+      'upgrade-packages',
+      t('upgrade the packages (to roll back, restore the backup on the old release)'),
+      [...controllers, ...nodes.slice(0, 1)].flatMap(stepsOn),
+      {mode: 'rolling'},
+    ),
+    stageFragment(
+      'upgrade-other-nodes',
+      t('upgrade the packages of the other compute nodes'),
+      nodes.slice(1).flatMap(stepsOn),
+    ),
   );
 }
 

@@ -23,8 +23,8 @@ export const actionsUpgradePhrases = definePhrases(() => ({
   'upgrade the MariaDB system tables': 'MariaDB 시스템 테이블 업그레이드',
   'upgrade {cluster} to {to}': '{cluster}을(를) {to}(으)로 업그레이드',
   'download the packages': '패키지 다운로드',
-  'All services are down for 10 to 30 minutes, or longer if Slurm has a large database to convert. After the packages are installed, the only rollback is a restore from the backup.':
-    '모든 서비스가 10~30분 중단되며, Slurm DB가 크면 변환하는 동안 더 걸립니다. 패키지를 설치한 뒤에는 백업 복원으로만 롤백할 수 있습니다.',
+  'All services are down for 10 to 30 minutes per controller, and longer if Slurm has a large database to convert. After the packages are installed, the only rollback is a restore from the backup.':
+    '모든 서비스가 컨트롤러 한 대당 10~30분 중단되며, Slurm DB가 크면 변환하는 동안 더 걸립니다. 패키지를 설치한 뒤에는 백업 복원으로만 롤백할 수 있습니다.',
   'stop slurmd and unmount the volume on the compute nodes': '계산 노드의 slurmd 중지 및 볼륨 마운트 해제',
   'block all services from starting (before this stage, roll back with start)':
     '모든 서비스 시작 차단(이전까지는 start로 롤백)',
@@ -52,4 +52,5 @@ export const actionsUpgradePhrases = definePhrases(() => ({
   'Nothing. Fault tolerance is reduced by one controller during the upgrade. To roll back, reinstall the old packages and run maintenance off {host}.':
     '없음. 업그레이드 중에는 장애 허용이 한 대 줄어듭니다. 롤백하려면 이전 패키지를 다시 설치하고 maintenance off {host}을(를) 실행하십시오.',
   'try the new packages on one node': '노드 한 대에 새 패키지 먼저 적용',
+  'upgrade the packages of the other compute nodes': '나머지 계산 노드의 패키지 업그레이드',
 }));
