@@ -13,6 +13,9 @@ const states = {
   hung: {bmc: {state: 'on'}, sshError: noSsh},
   dark: {bmc: {state: 'unknown', why: 'no response'}, sshError: noSsh},
   wrongBmc: {bmc: {state: 'off'}, sshError: {code: 'auth', what: 'denied'}},
+  otherMachine: {bmc: {state: 'on'}, sshError: noSsh, isOwnBmc: false},
+  otherMachineOff: {bmc: {state: 'off'}, sshError: noSsh, isOwnBmc: false},
+  identified: {bmc: {state: 'on'}, sshError: noSsh, isOwnBmc: true},
   noBmc: {bmc: {state: 'unconfigured'}, sshError: null},
 };
 const controllers = ['server1', 'server2', 'server3'];
@@ -60,12 +63,27 @@ describe('power off', () => {
     expect(hostsIn(ask({...offNode, force: true}, {node001: 'hung'}), 'power-off')).toEqual(['node001']);
   });
 
-  it.each(['dark', 'wrongBmc', 'noBmc'])('refuses --force for a host that is %s', (node001) => {
-    expect(codesOf(ask({...offNode, force: true}, {node001}))).toEqual(['PowerBmcUnusable']);
-  });
+  it.each(['dark', 'wrongBmc', 'noBmc', 'otherMachine', 'otherMachineOff'])(
+    'refuses --force for a host that is %s',
+    (node001) => {
+      expect(codesOf(ask({...offNode, force: true}, {node001}))).toEqual(['PowerBmcUnusable']);
+    },
+  );
 
   it.each([false, true])('refuses a controller that is in service (--force: %s)', (force) => {
     expect(codesOf(ask({state: 'off', hosts: 'server2', force}))).toEqual(['PowerControllerInService']);
+  });
+
+  it('says before it cuts the power whether the BMC could not be identified', () => {
+    const loss = (node001: string) => String(planOf(ask({...offNode, force: true}, {node001})).mayLose);
+    expect(loss('hung')).toContain('could not be identified');
+    expect(loss('identified')).not.toContain('could not be identified');
+  });
+
+  it('still powers on a host that differs from its record, as after a new mainboard', () => {
+    expect(hostsIn(ask({state: 'on', hosts: 'node001'}, {node001: 'otherMachineOff'}), 'power-on')).toEqual([
+      'node001',
+    ]);
   });
 
   it('warns that a host without a BMC must be powered on by hand', () => {

@@ -38,6 +38,14 @@ describe('Redfish', () => {
     expect(await bmc().state(signal)).toBe('on');
   });
 
+  it('reads the identity of the system, without placeholders', async () => {
+    mock.overrides.set(system, [
+      200,
+      {UUID: '4C4C4544-004A-3810-8036-B4C04F4E5A32', SerialNumber: '0123456789', SKU: 'R740'},
+    ]);
+    expect(await bmc().identity(signal)).toEqual(['4c4c4544004a38108036b4c04f4e5a32']);
+  });
+
   it('follows a redirect to the path with a trailing slash', async () => {
     mock.overrides.set(system, [308, '', {location: `${system}/`}]);
     expect(await bmc().state(signal)).toBe('on');
@@ -91,6 +99,12 @@ describe('IPMI', () => {
     const call = standIn('ipmitool', 'echo Chassis Power is off');
     expect(await open({...login, cipher_suite: 17}).state(signal)).toBe('off');
     expect(call().slice(0, 2)).toEqual([expect.stringMatching(/^(?!.*secret).* -C 17 .*power status$/), 'top secret']);
+  });
+
+  it('reads the serial numbers of a BMC that has no GUID, except that of the shared chassis', async () => {
+    const fru = ' Chassis Serial        : C17\\n Board Serial          : B42\\n Product Serial        : S99\\n';
+    standIn('ipmitool', `case $* in *guid) exit 1 ;; esac; printf '${fru}'`);
+    expect(await open(login).identity(signal)).toEqual(['b42', 's99']);
   });
 
   it('quotes the error of a BMC that does not respond', async () => {

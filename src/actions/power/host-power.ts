@@ -8,6 +8,10 @@ import {compressHostlist} from '../../base/core/slurm-hostlist.ts';
 import type {Snapshot} from '../../base/core/snapshot.ts';
 import {t} from '../../base/text/phrases.ts';
 
+export const otherMachineText = t(
+  'its BMC reports the UUID and serial number of another machine. Correct its address, or set verify_identity: false in the power section',
+);
+
 export function powerOf({power}: Snapshot, host: HostName): HostPower {
   const why = t('it was not queried');
   return power?.hosts[host] ?? {bmc: {state: 'unknown', why}, sshError: {code: 'unreachable', what: why}};
@@ -30,7 +34,8 @@ export function unusableBmcFindings(
   const unusable = hosts
     .map((host) => ({host, power: powerOf(snapshot, host)}))
     .filter(({power}) => !hasUsableBmc(power))
-    .map(({host, power: {bmc}}) => {
+    .map(({host, power: {bmc, isOwnBmc}}) => {
+      if (isOwnBmc === false) return {host, why: otherMachineText};
       if (bmc.state === 'unknown') return {host, why: bmc.why};
       if (bmc.state === 'off') return {host, why: t('its BMC reports off, but the host responds')};
       return {host, why: t('BMC: {why}', {why: t('not configured')})};

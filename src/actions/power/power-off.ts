@@ -2,7 +2,7 @@
 // a second one shuts down the controllers.
 
 import {applyOverrides, type Finding, sortFindings} from '../../base/core/finding.ts';
-import type {Text} from '../../base/core/message.ts';
+import {concat, type Text} from '../../base/core/message.ts';
 import type {Plan, PlanResult} from '../../base/core/plan.ts';
 import {isPoweredOff} from '../../base/core/power.ts';
 import {readingValue} from '../../base/core/reading.ts';
@@ -74,17 +74,22 @@ function planNodesAndServices(
 }
 
 function describe(
-  {config, input}: Context,
+  {snapshot, config, input}: Context,
   accepted: readonly Finding[],
 ): Pick<Plan, 'title' | 'danger' | 'target' | 'mayLose'> {
   const cluster = config.cluster.name;
   const hosts = compressHostlist(input.hosts);
   const dangerous = {danger: 'destructive', target: cluster} as const;
+  const unverified = compressHostlist(input.hosts.filter((host) => powerOf(snapshot, host).isOwnBmc !== true));
+  const cutLoss = t('Data that these hosts have not yet written to disk, and the work of their jobs.');
+  const risk = t('The BMC of {hosts} could not be identified, so a wrong address would hit another machine.', {
+    hosts: unverified,
+  });
   if (input.force)
     return {
       ...dangerous,
       title: t('cut the power of {hosts}', {hosts}),
-      mayLose: t('Data that these hosts have not yet written to disk, and the work of their jobs.'),
+      mayLose: unverified === '' ? cutLoss : concat`${cutLoss} ${risk}`,
     };
   const mayLose = shutdownLoss(accepted);
   if (input.isWholeSite)

@@ -5,6 +5,7 @@ import type {PlanResult} from '../../base/core/plan.ts';
 import {respondsToSsh} from '../../base/core/power.ts';
 import type {HostName} from '../../base/core/service.ts';
 import {compressHostlist} from '../../base/core/slurm-hostlist.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
 import {t} from '../../base/text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {hostnames} from '../hostnames.ts';
@@ -16,7 +17,8 @@ import {resumeNodes, slurmNodesAmong} from './jobs.ts';
 import {awaitBoot, switchPower} from './steps.ts';
 
 export function planPowerOn(context: ActionContext<PowerInput>): PlanResult {
-  const {snapshot, config, input} = context;
+  const {config, input} = context;
+  const snapshot = trustingAddresses(context.snapshot);
   const isUp = (host: HostName): boolean => respondsToSsh(powerOf(snapshot, host));
   const down = input.hosts.filter((host) => !isUp(host));
   const unusable = unusableBmcFindings(snapshot, down, input.isWholeSite ? 'warning' : 'critical');
@@ -52,4 +54,11 @@ export function planPowerOn(context: ActionContext<PowerInput>): PlanResult {
 function notResumed(nodes: readonly HostName[]): Finding {
   const params = {nodes: compressHostlist(nodes)};
   return {code: 'PowerNodesNotResumed', level: 'warning', where: 'cluster', service: 'slurm', params};
+}
+
+/** A host with a new mainboard differs from its record until it has run, and powering on a running machine does nothing. */
+function trustingAddresses(snapshot: Snapshot): Snapshot {
+  if (snapshot.power === undefined) return snapshot;
+  const hosts = Object.entries(snapshot.power.hosts).map(([host, {bmc, sshError}]) => [host, {bmc, sshError}]);
+  return {...snapshot, power: {...snapshot.power, hosts: Object.fromEntries(hosts)}};
 }

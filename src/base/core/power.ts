@@ -10,6 +10,8 @@ export type PowerState = 'on' | 'off';
 export type HostPower = {
   /** A BMC that does not respond proves nothing, because a host without mains power has no BMC either. */
   readonly bmc: {readonly state: PowerState | 'unconfigured'} | {readonly state: 'unknown'; readonly why: Text};
+  /** Whether the BMC controls this host, by their UUIDs and serial numbers. Absent if they could not be compared. */
+  readonly isOwnBmc?: boolean;
   /** Null if the login succeeded. */
   readonly sshError: ReadError | null;
 };
@@ -32,9 +34,9 @@ export function respondsToSsh({sshError}: HostPower): boolean {
 
 /** A host that responds although its BMC reports `off` has been given the BMC of another host. */
 export function hasWrongBmc(power: HostPower): boolean {
-  return power.bmc.state === 'off' && respondsToSsh(power);
+  return power.isOwnBmc === false || (power.bmc.state === 'off' && respondsToSsh(power));
 }
 
 export function isPoweredOff(power: HostPower | undefined): boolean {
-  return power?.bmc.state === 'off' && !respondsToSsh(power);
+  return power?.bmc.state === 'off' && !hasWrongBmc(power);
 }

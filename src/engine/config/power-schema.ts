@@ -40,6 +40,12 @@ const entrySchema = z.strictObject({
     .boolean()
     .optional()
     .describe('For redfish: false accepts any certificate. Use it only in an isolated BMC network. Default: true.'),
+  verify_identity: z
+    .boolean()
+    .optional()
+    .describe(
+      'false trusts the address, for a BMC that reports neither the UUID nor a serial number of its host correctly. Default: true.',
+    ),
   agent: z
     .string()
     .regex(/^(\/[\w./-]*\/)?fence_\w+$/, 'a fence agent such as fence_pve')

@@ -2,6 +2,7 @@
 
 import {hostnames} from '../../actions/hostnames.ts';
 import {knownHosts} from '../../actions/input-validation.ts';
+import {otherMachineText} from '../../actions/power/host-power.ts';
 import {HpchaError} from '../../base/core/error.ts';
 import {exitCodeForLevel, type FindingLevel, worstLevel} from '../../base/core/level.ts';
 import {concat, type Language, type Text, translate} from '../../base/core/message.ts';
@@ -10,6 +11,7 @@ import {compressHostlist} from '../../base/core/slurm-hostlist.ts';
 import {t} from '../../base/text/phrases.ts';
 import {allHosts} from '../../engine/config/hosts.ts';
 import {readPower} from '../../engine/operate/read-power.ts';
+import {stateDirectory} from '../../engine/runner/record/run-directory.ts';
 import type {CliIo} from './io.ts';
 import {languageOf} from './language.ts';
 import type {CommandOptions} from './options.ts';
@@ -28,7 +30,7 @@ export function runPowerStatus(io: CliIo, options: CommandOptions, list: string 
         hint: t('add a power section to the configuration file; see hpcha-tui power --help'),
       });
     const hosts = list === undefined ? hostnames(allHosts(config)) : knownHosts(config, list, 'power');
-    const facts = await readPower(hosts, {config, transport}, io.signal);
+    const facts = await readPower(hosts, {config, transport, state: stateDirectory(io.env)}, io.signal);
     if (io.signal.aborted) throw new HpchaError({code: 'cancelled', where: 'power', what: 'cancelled'});
     const rows = Object.entries(facts.hosts).map(([host, power]): Row => ({host, power, ...judge(power)}));
     const level = worstLevel(rows.map((row) => row.level));
@@ -41,6 +43,7 @@ export function runPowerStatus(io: CliIo, options: CommandOptions, list: string 
 function judge(power: HostPower): Pick<Row, 'level' | 'what'> {
   const {bmc, sshError} = power;
   const ssh = sshError === null ? t('ssh works') : t('ssh fails');
+  if (power.isOwnBmc === false) return {level: 'critical', what: otherMachineText};
   if (hasWrongBmc(power))
     return {level: 'critical', what: t('its BMC reports off, but the host responds; check the address of the BMC')};
   switch (bmc.state) {

@@ -62,4 +62,8 @@ export const powerPhrases = definePhrases(() => ({
   'ssh fails': 'ssh 실패',
   'powered off': '전원 꺼짐',
   'powered on': '전원 켜짐',
+  'its BMC reports the UUID and serial number of another machine. Correct its address, or set verify_identity: false in the power section':
+    'BMC가 다른 장비의 UUID와 일련번호를 보고합니다. 주소를 고치거나 power 섹션에 verify_identity: false를 지정하십시오',
+  'The BMC of {hosts} could not be identified, so a wrong address would hit another machine.':
+    '{hosts}의 BMC를 식별하지 못했습니다. 주소가 틀리면 다른 장비의 전원이 차단됩니다.',
 }));

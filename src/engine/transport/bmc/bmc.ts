@@ -1,6 +1,7 @@
 // The interface of a BMC, and its errors. A BMC is contacted directly from the host that runs this program.
 
 import {type ErrorCode, HpchaError} from '../../../base/core/error.ts';
+import type {MachineIdentity} from '../../../base/core/machine-identity.ts';
 import type {Text} from '../../../base/core/message.ts';
 import type {PowerState} from '../../../base/core/power.ts';
 import {t} from '../../../base/text/phrases.ts';
@@ -9,6 +10,8 @@ import {cleanText} from '../output.ts';
 /** There is no power cycle, because BMCs refuse it for a host that is off, or report it as done too early. */
 export type Bmc = {
   state(signal: AbortSignal): Promise<PowerState>;
+  /** The machine that this BMC controls. Empty if it does not say. */
+  identity(signal: AbortSignal): Promise<MachineIdentity>;
   set(state: PowerState, signal: AbortSignal): Promise<void>;
 };
 

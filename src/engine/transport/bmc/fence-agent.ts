@@ -18,6 +18,7 @@ export function fenceAgent({host, agent = '', address, port, user, password, opt
       if (exitCode === 2 && /^Status: OFF$/m.test(stdout)) return 'off';
       throw failure();
     },
+    identity: async () => [],
     async set(state, signal) {
       const {exitCode, failure} = await run(state, signal);
       if (exitCode !== 0) throw failure();

@@ -12,5 +12,5 @@ const clients = {ipmi, redfish, agent: fenceAgent};
 export function openBmc(host: string, settings: BmcSettings | undefined): Bmc {
   if (settings !== undefined) return clients[settings.protocol](settings);
   const reject = (): Promise<never> => Promise.reject(bmcError(host, 'config', t('not configured')));
-  return {state: reject, set: reject};
+  return {state: reject, identity: reject, set: reject};
 }

@@ -1,6 +1,7 @@
 // Controls a BMC over Redfish: finds its computer system, reads PowerState, and posts the reset action.
 
 import {isRecord} from '../../../base/core/json.ts';
+import {identityOf} from '../../../base/core/machine-identity.ts';
 import {t} from '../../../base/text/phrases.ts';
 import type {BmcSettings} from '../../config/power.ts';
 import {type Bmc, bmcError} from './bmc.ts';
@@ -19,6 +20,12 @@ export function redfish(settings: BmcSettings): Bmc {
       if (state === 'Off') return 'off';
       if (statesWithPower.includes(state)) return 'on';
       throw bmcError(host, 'parse', t('the response has no valid {field}', {field: 'PowerState'}));
+    },
+    async identity(signal) {
+      const system = await readSystem(signal);
+      // Dell reports the service tag, which is the serial number in SMBIOS, as SKU.
+      const serviceTag = /dell/i.test(String(field(system, 'Manufacturer'))) && field(system, 'SKU');
+      return identityOf([field(system, 'UUID'), field(system, 'SerialNumber'), serviceTag]);
     },
     async set(state, signal) {
       const target = field(await readSystem(signal), 'Actions', '#ComputerSystem.Reset', 'target');
