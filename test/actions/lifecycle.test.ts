@@ -82,6 +82,13 @@ describe('upgrade', () => {
     expect(codes('upgrade', {to: '12'}, servingCluster())).toEqual(['UpgradeThere']);
   });
 
+  it('installs a release on one controller at a time, and on a compute node last', () => {
+    const {stages, steps} = planOf(ask('upgrade', {to: '13', emptyQueue: true}, servingCluster()));
+    const hosts = new Set(steps.flatMap(({stage, on}) => (stage === 'upgrade-packages' ? on : [])));
+    expect(stages.find(({id}) => id === 'upgrade-packages')?.mode).toBe('rolling');
+    expect([...hosts]).toEqual(['server1', 'server2', 'server3', 'node001']);
+  });
+
   it('downloads and backs up before it stops, and blocks the services before it installs', () => {
     const {stages, notes} = planOf(ask('upgrade', {to: '13', emptyQueue: true}, servingCluster()));
     expect(stages.map(({id}) => id).join()).toMatch(

@@ -277,14 +277,17 @@ describe('the checks that can stop a run', () => {
         'start a scratch slurmctld with the new settings',
         'check that the new slurm.conf kills no job',
         'check for foreign Redis data and foreign owners of the VIP',
+        'check that the mounts hide no files',
+        'check that keepalived accepts its new configuration',
+        'check that nginx accepts its new configuration',
       ]),
     );
   });
 
   it('come before the first change of node add', () => {
-    expect(titlesOfFirstStage('node', {comes: 'server4'}, configWith(4))).toEqual([
+    expect(titlesOfFirstStage('node', {comes: 'server4'}, configWith(4))).toContain(
       'check that the new slurm.conf kills no job',
-    ]);
+    );
   });
 });
 

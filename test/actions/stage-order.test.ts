@@ -41,7 +41,7 @@ const expectedOrder: Readonly<Record<keyof typeof lifecyclePlans, string>> = {
     slurm-accounting slurm-cluster ${slurmDaemons} vip-files vip-members vip-first vip-others vip-reload web-files
     ${web} ${verify}`,
   'node remove, a compute node': `
-    members-drain preflight prepare port-guard ${glusterfs} ${mariadb} redis-files redis-start redis-sentinels
+    preflight members-drain prepare port-guard ${glusterfs} ${mariadb} redis-files redis-start redis-sentinels
     redis-settings redis-restart slurm-try slurm-ground slurm-munge ${lease} ${stateImport} slurm-accounting
     slurm-cluster ${slurmDaemons} vip-files vip-members vip-first vip-others vip-reload web-files ${web} ${verify}`,
   'node remove, without accounting and with the primary slurmctld masked': `
@@ -78,7 +78,7 @@ const expectedOrder: Readonly<Record<keyof typeof lifecyclePlans, string>> = {
     user-checks vip-files vip-members vip-first vip-others vip-reload web-files ${web} ${verify} finished
     upgrade-compare`,
   'upgrade --to, start without Slurm': `
-    upgrade-release prepare port-guard ${glusterfs} ${mariadb} redis-files redis-start redis-sentinels redis-settings
+    upgrade-release preflight prepare port-guard ${glusterfs} ${mariadb} redis-files redis-start redis-sentinels redis-settings
     redis-restart vip-files vip-members vip-first vip-others vip-reload web-files ${web} ${verify} upgrade-tables
     finished`,
   uninstall,
@@ -86,12 +86,12 @@ const expectedOrder: Readonly<Record<keyof typeof lifecyclePlans, string>> = {
   'restore --all, secrets': `
     archive-tools archive-fetch restore-unmount restore-secrets`,
   'restore --all, data': `
-    prepare port-guard ${glusterfs} mariadb-server mariadb-replication mariadb-bootstrap mariadb-accounts
+    preflight prepare port-guard ${glusterfs} mariadb-server mariadb-replication mariadb-bootstrap mariadb-accounts
     mariadb-join archive-tools archive-open redis-files redis-start redis-sentinels redis-settings redis-restart
     web-files mariadb-recovery slurm-ground slurm-munge ${lease} restore-data ${stateImport} slurm-accounting
     slurm-cluster ${slurmDaemons} vip-files vip-members vip-first vip-others vip-reload ${web} ${verify} finished`,
   'restore --all, data without Slurm': `
-    prepare port-guard ${glusterfs} mariadb-server mariadb-replication mariadb-bootstrap mariadb-accounts
+    preflight prepare port-guard ${glusterfs} mariadb-server mariadb-replication mariadb-bootstrap mariadb-accounts
     mariadb-join archive-tools archive-open redis-files redis-start redis-sentinels redis-settings redis-restart
     web-files mariadb-recovery restore-data vip-files vip-members vip-first vip-others vip-reload ${web} ${verify}
     finished`,

@@ -18,10 +18,10 @@ import {check, step} from '../step.ts';
 import {acme, grafana, proxyUnit, systemdDirectory, tls} from './paths.ts';
 import {maxUploadBytes} from './settings-file.ts';
 
-const includeFile = '/etc/nginx/hpcha-include.conf';
+export const includeFile = '/etc/nginx/hpcha-include.conf';
 const siteMark = 'nginx-site';
 const daemonMark = 'nginx';
-const distributionSite = '/etc/nginx/sites-enabled/default';
+export const distributionSite = '/etc/nginx/sites-enabled/default';
 
 export function proxyFiles(
   config: ClusterConfig,

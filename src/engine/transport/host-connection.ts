@@ -61,6 +61,7 @@ function inspectorOn(link: Link, rights: RootAccess, services: HostServices, bmc
     query: async (sql, signal, options) => services.queryAsRoot(sql, options?.timeoutMs ?? queryMs, signal),
     redis: async (port, command, signal) => services.redis(port, command, queryMs, signal),
     powerState: (signal) => bmc.state(signal),
+    bmcIdentity: (signal) => bmc.identity(signal),
   };
 }
 

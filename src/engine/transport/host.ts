@@ -3,6 +3,7 @@
 
 import type {Argv} from '../../base/core/argv.ts';
 import type {Check, CheckResult} from '../../base/core/check.ts';
+import type {MachineIdentity} from '../../base/core/machine-identity.ts';
 import type {Permit} from '../../base/core/permit.ts';
 import type {PowerState} from '../../base/core/power.ts';
 import type {ReadCommand} from '../../base/core/read-command.ts';
@@ -122,6 +123,8 @@ export type HostInspector = {
   redis(port: number, command: readonly [string, ...string[]], signal: AbortSignal): Promise<RedisReply>;
   /** Queries the host's BMC. Rejects if it has none, or if the BMC reports no state. */
   powerState(signal: AbortSignal): Promise<PowerState>;
+  /** The machine that the host's BMC controls. Rejects if it has no BMC. */
+  bmcIdentity(signal: AbortSignal): Promise<MachineIdentity>;
 };
 
 /** One connection to one host, shared by its reader, inspector and writer. */

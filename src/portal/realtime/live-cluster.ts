@@ -190,6 +190,7 @@ function asConnection({connection, own}: LiveClusterDeps): HostConnection {
       query: nothing,
       redis: nothing,
       powerState: nothing,
+      bmcIdentity: nothing,
     },
     writer: {
       host,

@@ -93,4 +93,6 @@ export const actionsPhrases = definePhrases(() => ({
   'Verify: test the volume, MariaDB, Redis, Slurm and the VIP': '검증: 볼륨, MariaDB, Redis, Slurm, VIP 테스트',
   'Verify: read the test data back': '검증: 기록한 데이터 조회',
   'Verify: remove the test data': '검증: 테스트 데이터 삭제',
+  'check that the mounts hide no files': '마운트로 가려지는 파일이 없는지 확인',
+  'check that {program} accepts its new configuration': '{program}의 새 설정이 유효한지 확인',
 }));
