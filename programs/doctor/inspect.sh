@@ -61,7 +61,9 @@ for host; do
     echo "link ${host%=*} $fastest $mtu $fits"
   ) &
 done
-# A host that drops pings still answers ARP.
+# A host that drops pings still answers ARP. A cached entry proves nothing: it stays reachable for up to 45 s after the
+# VIP is released, and a stale one is not verified for 5 s. The kernel learns the entry again when it needs it.
+ip neighbour flush to "$vip"
 if ping -qn -c 1 -W 1 -I "$device" "$vip" >/dev/null 2>&1 || ip neighbour show "$vip" nud reachable | grep -q lladdr; then
   echo vip used
 else
