@@ -216,13 +216,14 @@ $builtin{sha256sum} = sub {
 sub find_below {
   my ($find, $path, $depth, $parent_device) = @_;
   die if ++$find->{entries} > 5000;
-  my ($device, $size) = (lstat $path)[0, 7];
+  my $is_followed = $find->{follows_arguments} && $depth == 0 && -e $path;
+  my ($device, $size) = ($is_followed ? stat $path : lstat $path)[0, 7];
   if (!defined $device) {
     # GNU find puts the path in typographic quotes, here as UTF-8 bytes.
     $find->{stderr} .= "find: \xe2\x80\x98$path\xe2\x80\x99: $!\n";
     return;
   }
-  my $type = -l _ ? 'l' : -d _ ? 'd' : -f _ ? 'f' : -S _ ? 's' : -p _ ? 'p' : -b _ ? 'b' : 'c';
+  my $type = !$is_followed && -l _ ? 'l' : -d _ ? 'd' : -f _ ? 'f' : -S _ ? 's' : -p _ ? 'p' : -b _ ? 'b' : 'c';
   if (!$find->{type} || $type eq $find->{type}) {
     $find->{stdout} .= $find->{printf} eq '%p\n' ? "$path\n" : "$type $size $path\n";
   }
@@ -231,12 +232,13 @@ sub find_below {
   find_below($find, "$path/$_", $depth + 1, $device) for directory_entries($path);
 }
 
-# find PATH... -maxdepth N [-type f] -printf '%p\n', or with -printf '%y %s %p\n'
+# find [-H] PATH... -maxdepth N [-type f] -printf '%p\n', or with -printf '%y %s %p\n'
 $builtin{find} = sub {
   my @args = @_;
+  my %find = (stdout => '', stderr => '', entries => 0, maxdepth => '', type => '', printf => '');
+  $find{follows_arguments} = shift @args if @args && $args[0] eq '-H';
   my @paths;
   push @paths, shift @args while @args && $args[0] !~ /^[-(]/;
-  my %find = (stdout => '', stderr => '', entries => 0, maxdepth => '', type => '', printf => '');
   while (@args) {
     my ($option) = shift(@args) =~ /^-(maxdepth|type|printf)$/;
     return if !$option || !@args;

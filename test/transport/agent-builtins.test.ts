@@ -28,6 +28,7 @@ writeFileSync(at('lines'), Array.from({length: 30}, (_unused, index) => `line ${
 writeFileSync(at('binary'), 'a\0b\n');
 writeFileSync(at('conf'), '  ClusterName = alpha\n#SlurmctldHost=x\nSlurmctldHost=server1(10.0.0.1)\r\n');
 symlinkSync('lines', at('link'));
+symlinkSync('tree', at('linked-tree'));
 symlinkSync('nowhere', at('dangling'));
 symlinkSync('../lines', at('tree/up'));
 utimesSync(at('empty'), 1_700_000_000, 1_700_000_000);
@@ -123,6 +124,7 @@ describe('the built-ins of the agent', () => {
     ['grep', '-rhsE', '^(type|line 1)', at('tree'), at('lines'), at('missing')],
     ['grep', '-rHsE', '--include=info', '^(type|status|[a-z]+\\.[a-z.-]+)=', at('tree')],
     ['find', at('tree'), '-maxdepth', '1', '-printf', '%y %s %p\\n'],
+    ['find', '-H', at('linked-tree'), at('dangling'), at('missing'), '-maxdepth', '1', '-printf', '%y %s %p\\n'],
     ['find', at('tree'), at('missing'), '-maxdepth', '2', '-type', 'f', '-printf', '%p\\n'],
   ];
   it.each(named(unordered))('%s, in any order', async (_name, words) => {
@@ -162,6 +164,7 @@ describe('the built-ins of the agent', () => {
       ['grep', '-rHs', '', at('tree'), at('missing')],
       ['grep', '-iE', '^SlurmctldHost', at('conf')],
       ['find', at('tree'), '-maxdepth', '2', '-type', 'f', '-printf', '%p\\n'],
+      ['find', '-H', at('linked-tree'), '-maxdepth', '1', '-printf', '%y %s %p\\n'],
       ['pgrep', '-l', '-x', 'no-such-process'],
       ['ps', '-C', 'no-such-process', '-o', 'stat=,comm=,args='],
     ];

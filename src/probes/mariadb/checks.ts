@@ -12,7 +12,7 @@ import {type CheckGroup, holds, no, unknown, yes} from '../check-group.ts';
 import {inspect} from '../host/checks.ts';
 import {
   datadir,
-  galeraLinkedFilesCommand,
+  galeraFilesCommand,
   galeraProcessesCommand,
   galeraRecordsCommand,
   galeraRecordTimesCommand,
@@ -202,7 +202,7 @@ async function positionRecorded(context: CheckContext, signal: AbortSignal): Pro
 
 async function readDatadir(context: CheckContext, signal: AbortSignal) {
   const [listing, state] = await Promise.all([
-    inspect(context, galeraLinkedFilesCommand().argv, signal),
+    inspect(context, galeraFilesCommand().argv, signal),
     inspect(context, galeraStateCommand().argv, signal),
   ]);
   const {databases, files: names} = parseDatadir(listing, context.host);

@@ -33,17 +33,8 @@ export function galeraProcessesCommand(): ReadCommand {
 
 /** Lists type, size and name of the data directory's entries, and the flag file that turns a start into a bootstrap. */
 export function galeraFilesCommand(): ReadCommand {
-  const argv = ['find', datadir, bootstrapFlag, '-maxdepth', '1', '-printf', '%y %s %p\\n'] as const;
+  const argv = ['find', '-H', datadir, bootstrapFlag, '-maxdepth', '1', '-printf', '%y %s %p\\n'] as const;
   return defineCommand('galera-files', argv, {privileged: true, answers: [0, 1]});
-}
-
-/**
- * Lists a data directory that may be a symbolic link. The probe runs it only for a link, so that the sudoers files of
- * earlier versions keep working for all other hosts.
- */
-export function galeraLinkedFilesCommand(): ReadCommand {
-  const [, ...args] = galeraFilesCommand().argv;
-  return defineCommand('galera-linked-files', ['find', '-H', ...args], {privileged: true, answers: [0, 1]});
 }
 
 /** Runs only if /var/lib/mysql is empty and no option file names a data directory. */

@@ -18,7 +18,7 @@ export type DatadirListing = {
 const systemDatabases = new Set(['mysql', 'sys', 'performance_schema', 'information_schema', 'lost+found']);
 
 /** Whether `find` has listed the directory as a symbolic link, and therefore not its entries. */
-export function isListedAsLink({stdout}: Output, directory = datadir): boolean {
+function isListedAsLink({stdout}: Output, directory: string): boolean {
   return stdout.split('\n').some((line) => line.replace(/^l \d+ /, '') === directory);
 }
 

@@ -23,7 +23,7 @@ import * as catalogue from './commands.ts';
 import {datadir} from './commands.ts';
 import {galeraSettings, mariadbInclude, parseGaleraConfig} from './conf.ts';
 import type {DatadirListing} from './parse-datadir.ts';
-import {isListedAsLink, parseDatadir, parseGrastate, savedViewState} from './parse-datadir.ts';
+import {parseDatadir, parseGrastate, savedViewState} from './parse-datadir.ts';
 
 /**
  * Whether systemd's environment would make the next start bootstrap a new cluster. galera_new_cluster of MariaDB 10.5
@@ -58,10 +58,7 @@ export const galeraProbe: PerHostProbeDefinition<'mariadb'> = {
     const unit = unitOrNotFound(units, catalogue.serverUnit);
     const arbitrator = unitOrNotFound(units, catalogue.arbitratorUnit);
     const files = requiredOutput(answers, catalogue.galeraFilesCommand(), reader.host);
-    const listing = parseDatadir(
-      isListedAsLink(files) ? await reader.read(catalogue.galeraLinkedFilesCommand(), signal) : files,
-      reader.host,
-    );
+    const listing = parseDatadir(files, reader.host);
     if (unit.active === 'not-found' && arbitrator.active === 'not-found' && !listing.present) return 'not-deployed';
     const first = completeStdout(answers.get(catalogue.galeraOptionsCommand().name)) ?? '';
     const includeOptions = {
