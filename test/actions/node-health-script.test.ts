@@ -7,7 +7,7 @@ import {join} from 'node:path';
 import {expect, it} from 'vitest';
 import {renderPlain} from '../../src/actions/render.ts';
 
-function problemOf(check, data = {}, programs = {}) {
+function problemOf(check, data = {}, programs = {}, mode = 'show') {
   const directory = mkdtempSync(join(tmpdir(), 'hpcha-health-'));
   const write = (name, text) => writeFileSync(join(directory, name), text, {mode: 0o755});
   for (const [name, body] of Object.entries(programs)) write(name, `#!/bin/sh\n${body}\n`);
@@ -24,6 +24,7 @@ function problemOf(check, data = {}, programs = {}) {
       maxDrained: 1,
       maxScriptSeconds: 300,
       slurmUid: 64030,
+      fence: {unitFile: '/dev/null', rules: '/etc/fence.nft'},
       cpus: 1,
       memory: 1,
       spool: directory,
@@ -33,7 +34,7 @@ function problemOf(check, data = {}, programs = {}) {
     .replace('PATH=', `PATH=${directory}:`)
     .replace('/sys/class/net/$device', directory)
     .replaceAll(/\/(run|var\/lib\/hpcha)\//g, `${directory}/`);
-  return execFileSync('bash', ['-c', script, 'node-health', 'show'], {encoding: 'utf8'}).trim();
+  return execFileSync('bash', ['-c', script, 'node-health', mode], {encoding: 'utf8'}).trim();
 }
 
 const nvidia = (errors) => ({'nvidia-smi': `echo '${errors}' >"\${3#--filename=}"`});
@@ -57,9 +58,21 @@ it.each([
   ['steps', {}, {pgrep: '', scontrol: 'exit 1'}, ''],
   ['scratch', {}, {setpriv: 'true'}, ''],
   ['scratch', {spool: '/proc'}, {setpriv: 'true'}, '/proc is full or not writable'],
+  ['fence', {}, {nft: '[ "$1" = list ]'}, ''],
+  ['fence', {}, {nft: '[ "$*" = "--check --file /etc/fence.nft" ]'}, ''],
+  ['fence', {}, {nft: 'false'}, 'the fence against a replaced slurmctld cannot be loaded'],
+  ['fence', {fence: {unitFile: '/not/installed/yet', rules: '/etc/fence.nft'}}, {nft: 'false'}, ''],
   ['link', {speed: 10_000}, {}, ''],
   ['link', {speed: -1}, {}, ''],
   ['link', {speed: 100}, {}, 'the link runs at 100 Mb/s instead of 10000'],
 ])('the check %s with %j and %j reports "%s"', (check, data, programs, problem) => {
   expect(problemOf(check, data, programs)).toBe(problem);
+});
+
+it.each([
+  ['loads a missing fence', '[ "$*" = "--file /etc/fence.nft" ]', ''],
+  ['drains the node if the fence cannot be loaded', 'false', expect.stringMatching(/State=DRAIN Reason=pthe fence/)],
+])('the periodic check %s', (_result, nft, printed) => {
+  const programs = {nft, sinfo: '', scontrol: 'echo "$@"'};
+  expect(problemOf('fence', {}, programs, 'periodic')).toEqual(printed);
 });

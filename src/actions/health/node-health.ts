@@ -10,16 +10,17 @@ import {
 import type {Step} from '../../base/core/plan.ts';
 import type {Snapshot} from '../../base/core/snapshot.ts';
 import {t} from '../../base/text/phrases.ts';
-import {hasGpus, isController, slurmNodes} from '../../engine/config/hosts.ts';
+import {hasGpus, hasSlurmLease, isController, slurmNodes} from '../../engine/config/hosts.ts';
 import type {ClusterConfig, ComputeNodeConfig} from '../../engine/config/schema.ts';
 import {hasGluster, homesDirectory, siteMountOf, siteMountsOn} from '../../engine/config/storage.ts';
 import type {SiteMount} from '../../engine/config/storage-schema.ts';
 import {filesStep, type RootFile} from '../file-steps.ts';
 import {render} from '../render.ts';
 import {slurmUid} from '../slurm/deploy-accounts.ts';
+import {fence} from '../slurm/lease/deploy-fence.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {siteSlurmValue} from '../slurm/site-text.ts';
-import {scriptsDirectory} from '../web/paths.ts';
+import {scriptsDirectory, systemdDirectory} from '../web/paths.ts';
 
 const healthScript = `${scriptsDirectory}/node-health`;
 /** The path in slurm.conf shows whether the site's prolog runs too, so `discover` does not lose that. */
@@ -78,6 +79,7 @@ function scriptData(snapshot: Snapshot, config: ClusterConfig, node: ComputeNode
     // The hosts of a lab have the hardware of the machine that runs it.
     ...(config.lab ? ['cpus', 'memory'] : []),
     ...(hasGpus(node) ? [] : ['gpus']),
+    ...(hasSlurmLease(config) ? [] : ['fence']),
   ]);
   const mountsVolume = isController(config, node)
     ? config.nodes.controllers.some(({hostname, services}) => hostname === node.hostname && services.glusterfs)
@@ -102,6 +104,7 @@ function scriptData(snapshot: Snapshot, config: ClusterConfig, node: ComputeNode
     maxScriptSeconds: config.health?.max_prolog_seconds ?? defaultMaxPrologSeconds,
     cpus: node.cpus ?? 0,
     memory: node.memory ?? 0,
+    fence: {rules: fence.rules, unitFile: `${systemdDirectory}/${fence.unit}`},
     gresConf: `${etc}/gres.conf`,
     // Slurm expands %n and %h, and an empty value selects its own default.
     spool: spoolDirectory === '' || spoolDirectory.includes('%') ? '/tmp' : spoolDirectory,

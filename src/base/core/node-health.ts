@@ -13,6 +13,7 @@ export const nodeCheckNames = [
   'link',
   'steps',
   'scripts',
+  'fence',
 ] as const;
 
 /** A node is resumed automatically only while its drain reason starts with this text. */
