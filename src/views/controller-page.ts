@@ -3,7 +3,6 @@
 import {type HostName, type ServiceId, services} from '../base/core/service.ts';
 import {readingOf} from '../base/core/snapshot.ts';
 import type {ServiceVerdict} from '../base/core/verdict.ts';
-import {displayedFactKeys} from '../base/text/console/hidden-facts.ts';
 import type {ConsoleState} from '../terminal/state/console-state.ts';
 import {indexOfItem} from '../terminal/state/cursor.ts';
 import {cellKey, displayedAge} from '../terminal/state/last-seen.ts';
@@ -135,9 +134,7 @@ function factSpans(
 ): Row {
   const seen = verdict?.controllers[host];
   if (verdict === undefined || seen?.reading !== 'seen') return [];
-  const keys = new Set(
-    displayedFactKeys(seen.facts, verdict.facts).filter((key) => seen.facts[key] !== null && seen.facts[key] !== ''),
-  );
+  const keys = new Set(Object.keys(seen.facts).filter((key) => seen.facts[key] !== null && seen.facts[key] !== ''));
   const shown: string[] = [];
   let left = width;
   for (const {key, unit} of definitionsOf(service, keys).slice(1, 8)) {

@@ -3,7 +3,6 @@
 import type {ReactNode} from 'react';
 import {translate} from '../../../src/base/core/message.ts';
 import {formatAge} from '../../../src/base/core/quantity.ts';
-import {displayedFactKeys} from '../../../src/base/text/console/hidden-facts.ts';
 import type {CellStatus, ServiceStatus} from '../../shared/api/status.ts';
 import {factTitle, factValue} from '../../shared/facts/fact-words.ts';
 import {LevelMark} from '../../shared/kit/level-mark.tsx';
@@ -16,7 +15,7 @@ export function FactTable({name, service, now}: FactTableProps): ReactNode {
   const say = useSay();
   const {language} = useWords();
   const cells = Object.entries(service.controllers);
-  const keys = [...new Set(cells.flatMap(([, cell]) => displayedFactKeys(cell.facts, service.facts)))];
+  const keys = [...new Set(cells.flatMap(([, cell]) => Object.keys(cell.facts)))];
   return (
     <table className={`plain ${style['facts']}`}>
       <thead>

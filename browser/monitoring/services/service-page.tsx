@@ -2,7 +2,6 @@
 
 import type {ReactNode} from 'react';
 import {translate} from '../../../src/base/core/message.ts';
-import {displayedFactKeys} from '../../../src/base/text/console/hidden-facts.ts';
 import type {ServiceStatus, Status} from '../../shared/api/status.ts';
 import {factTitle, factValue} from '../../shared/facts/fact-words.ts';
 import {FindingList} from '../../shared/findings/finding-list.tsx';
@@ -40,7 +39,7 @@ function ServiceParts({name, service, status}: ServicePartsProps): ReactNode {
   const findings = status.findings.filter((finding) => finding.service === name);
   const members = Object.values(service.controllers).filter(({verdict}) => verdict !== 'none').length;
   const left = status.tolerance[name];
-  const shared = displayedFactKeys(service.facts, service.facts);
+  const shared = Object.keys(service.facts);
   return (
     <div className="stack">
       <div className={style['verdict']}>

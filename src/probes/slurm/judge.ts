@@ -6,6 +6,7 @@ import type {Finding} from '../../base/core/finding.ts';
 import type {Message} from '../../base/core/message.ts';
 import {readingValue} from '../../base/core/reading.ts';
 import {isRunning} from '../../base/core/service.ts';
+import {leaseSeconds} from '../../base/core/slurm-lease.ts';
 import {conditionOf} from '../../base/core/workload.ts';
 import {joined, word} from '../../base/text/cells.ts';
 import type {SlurmHost, SlurmView} from '../../engine/cluster/slurm.ts';
@@ -160,16 +161,6 @@ function slurmTolerance(view: SlurmView, control: readonly Finding[]): number | 
   return Math.max(0, Math.min(standbys, spareVoters(view.lease)));
 }
 
-/** Under the lease, the active supervisor's status replaces Slurm's heartbeat in the JSON output and the metrics. */
-function effectiveHeartbeat(
-  view: SlurmView,
-  heartbeat: SlurmView['heartbeat'],
-): {readonly index: number; readonly ageSeconds: number} | null {
-  const supervisor = view.inControl?.facts?.lease?.supervisor;
-  if (view.inControl === null || supervisor == null) return heartbeat;
-  return {index: view.order.indexOf(view.inControl.host), ageSeconds: supervisor.ageSeconds};
-}
-
 function cellFacts(view: SlurmView, host: SlurmHost, facts: SlurmFacts): CellFacts {
   return {
     slurmctld: facts.slurmctld.active,
@@ -177,8 +168,10 @@ function cellFacts(view: SlurmView, host: SlurmHost, facts: SlurmFacts): CellFac
     munge: facts.munge.active,
     answers: pingedUp(view, host),
     inControl: view.inControl === null ? null : view.inControl.host === host.host,
-    heartbeatIndex: effectiveHeartbeat(view, facts.heartbeat)?.index ?? null,
-    heartbeatAgeSeconds: effectiveHeartbeat(view, facts.heartbeat)?.ageSeconds ?? null,
+    ...(view.lease === null && {
+      heartbeatIndex: facts.heartbeat?.index ?? null,
+      heartbeatAgeSeconds: facts.heartbeat?.ageSeconds ?? null,
+    }),
     stateDir: facts.stateLocation?.path ?? null,
     stateDirType: facts.stateLocation?.fstype ?? null,
     version: facts.version,
@@ -206,9 +199,9 @@ function clusterFacts(input: JudgeInput): CellFacts {
   );
   return {
     inControl: view.inControl?.host ?? null,
-    heartbeatAgeSeconds: effectiveHeartbeat(view, view.heartbeat)?.ageSeconds ?? null,
-    controllerTimeoutSeconds: view.timeout,
-    ...(view.lease && {leaseHolder: view.lease.holder}),
+    ...(view.lease === null
+      ? {heartbeatAgeSeconds: view.heartbeat?.ageSeconds ?? null, controllerTimeoutSeconds: view.timeout}
+      : {leaseHolder: view.lease.holder, leaseSeconds: leaseSeconds(view.timeout)}),
     nodesTotal: cluster?.nodesTotal ?? null,
     nodesDown: cluster?.nodesDown ?? null,
     nodesBusy: cluster === undefined ? null : busyNodes(cluster.nodesByState),

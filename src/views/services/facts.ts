@@ -102,6 +102,7 @@ const order: Readonly<Partial<Record<ServiceId, readonly Entry[]>>> = {
     ['heartbeatAgeSeconds', 'age'],
     ['controllerTimeoutSeconds', 'seconds'],
     'leaseHolder',
+    ['leaseSeconds', 'seconds'],
     ['nodesTotal', 'count'],
     ['nodesDown', 'count'],
     ['jobsRunning', 'count'],

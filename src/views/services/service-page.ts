@@ -2,7 +2,6 @@
 
 import type {ServiceId} from '../../base/core/service.ts';
 import type {Cell, ServiceVerdict} from '../../base/core/verdict.ts';
-import {displayedFactKeys} from '../../base/text/console/hidden-facts.ts';
 import {topLayer} from '../../terminal/state/console-state.ts';
 import {indexOfItem} from '../../terminal/state/cursor.ts';
 import {matchesFilter} from '../../terminal/state/list-order.ts';
@@ -32,9 +31,9 @@ export function allFactLines({state, style, hosts}: SectionContext, service: Ser
   const verdict = state.judgement?.services[service];
   if (verdict === undefined) return [];
   const cells = hosts.map((host) => verdict.controllers[host]);
-  const keys = new Set(cells.flatMap((one) => displayedFactKeys(one?.facts ?? {}, verdict.facts)));
+  const keys = new Set(cells.flatMap((one) => Object.keys(one?.facts ?? {})));
   const own = definitionsOf(service, keys);
-  const shared = definitionsOf(service, new Set(displayedFactKeys(verdict.facts, verdict.facts)));
+  const shared = definitionsOf(service, new Set(Object.keys(verdict.facts)));
   const titles = [...own, ...shared].map(({key}) => factTitle(service, key, style));
   const label = Math.min(maxLabelWidth, Math.max(10, ...titles.map(widthOf))) + 2;
   const line = (id: string, location: string, key: string, values: readonly FactText[]): Line => ({

@@ -5,8 +5,6 @@ import {isSharedFileSystem} from '../../base/core/file-systems.ts';
 import {formatAge, formatCount, formatDuration} from '../../base/core/quantity.ts';
 import type {HostName} from '../../base/core/service.ts';
 import {shortName} from '../../base/core/short-name.ts';
-import {leaseSeconds} from '../../base/core/slurm-lease.ts';
-import {usesSlurmLease} from '../../base/text/console/hidden-facts.ts';
 import {trendOf} from '../../terminal/state/trend.ts';
 import type {Line, Section} from '../kit/sections.ts';
 import {type Fact, type FactText, factTitle} from './facts.ts';
@@ -112,13 +110,14 @@ function controlLines(context: SectionContext): readonly Line[] {
   if (facts === undefined) return [];
   const [age, timeout] = [numberOf(facts['heartbeatAgeSeconds']), numberOf(facts['controllerTimeoutSeconds'])];
   const holder = facts['inControl'];
-  const isLeased = usesSlurmLease(facts);
+  const isLeased = 'leaseHolder' in facts;
   const active: Titled = {
     id: 'holder',
     title: style.text(isLeased ? 'slurm.by-lease' : 'slurm.by-heartbeat'),
     value: typeof holder === 'string' ? text(holder, 'strong') : noActiveControllerText(context, age),
   };
-  if (isLeased) return titledLines(context, [active, ...leaseRows(context, facts['leaseHolder'], timeout)]);
+  if (isLeased)
+    return titledLines(context, [active, ...leaseRows(context, facts['leaseHolder'], numberOf(facts['leaseSeconds']))]);
   if (age === null || timeout === null) return titledLines(context, [active]);
   const left = Math.max(0, Math.round(timeout - age));
   const over = age > timeout;
@@ -133,19 +132,15 @@ function controlLines(context: SectionContext): readonly Line[] {
   return titledLines(context, [active, {id: 'takeover', title: style.text('slurm.takeover'), value: sentence}]);
 }
 
-function leaseRows(
-  {style}: SectionContext,
-  holder: Fact | undefined,
-  controllerTimeout: number | null,
-): readonly Titled[] {
-  const duration = controllerTimeout === null ? null : formatDuration(leaseSeconds(controllerTimeout) * 1000);
+function leaseRows({style}: SectionContext, holder: Fact | undefined, seconds: number | null): readonly Titled[] {
+  const duration = seconds === null ? null : formatDuration(seconds * 1000);
   return [
     {
       id: 'lease',
       title: style.text('fact.slurm.leaseHolder'),
       value: orDash(typeof holder === 'string' ? holder : null, style),
     },
-    {id: 'lease-duration', title: style.text('slurm.lease-duration'), value: orDash(duration, style)},
+    {id: 'lease-duration', title: style.text('fact.slurm.leaseSeconds'), value: orDash(duration, style)},
   ];
 }
 

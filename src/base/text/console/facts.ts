@@ -85,6 +85,7 @@ export const factTexts = {
   'fact.slurm.heartbeatAgeSeconds': {en: 'heartbeat age', ko: '하트비트 경과'},
   'fact.slurm.controllerTimeoutSeconds': {en: 'SlurmctldTimeout', ko: 'SlurmctldTimeout'},
   'fact.slurm.leaseHolder': {en: 'lease holder', ko: '리스 보유 호스트'},
+  'fact.slurm.leaseSeconds': {en: 'lease duration', ko: '리스 유효 시간'},
   'fact.slurm.nodesTotal': {en: 'nodes', ko: '노드'},
   'fact.slurm.nodesBusy': {en: 'nodes with jobs', ko: '작업 중인 노드'},
   'fact.slurm.nodesDown': {en: 'nodes down', ko: '다운 노드'},

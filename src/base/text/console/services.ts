@@ -121,7 +121,6 @@ export const serviceTexts = {
   'slurm.control': {en: 'failover', ko: '페일오버'},
   'slurm.by-heartbeat': {en: 'active (by heartbeat)', ko: '활성 (하트비트 기준)'},
   'slurm.by-lease': {en: 'active slurmctld', ko: '활성 slurmctld'},
-  'slurm.lease-duration': {en: 'lease duration', ko: '리스 유효 시간'},
   'slurm.supervisor': {en: 'supervisor', ko: '슈퍼바이저'},
   'slurm.votes': {en: 'votes in etcd', ko: 'etcd 투표 참여'},
   'slurm.generation': {en: 'latest state generation', ko: '보관 중인 최신 세대'},
