@@ -16,6 +16,7 @@ export const userCheckNames = [
   'redis',
   'replica',
   'network',
+  'disks',
 ] as const;
 export type UserCheckName = (typeof userCheckNames)[number];
 
@@ -24,6 +25,9 @@ export const userChecksDirectory = '/run/hpcha-user-checks';
 
 /** A single failure can be a failover in progress. */
 export const failuresToConfirm = 2;
+
+/** The slowest check runs every 60 s, and may take 20 s with its diagnosis. */
+const maxResultAgeSeconds = 150;
 
 export type UserCheckResult = {
   readonly name: UserCheckName;
@@ -34,6 +38,14 @@ export type UserCheckResult = {
   /** The failing dependencies and the daemons' recent error lines. It is empty if they could not be read. */
   readonly logs: readonly string[];
 };
+
+export function isRecent({ageSeconds}: UserCheckResult): boolean {
+  return ageSeconds <= maxResultAgeSeconds;
+}
+
+export function hasFailed(result: UserCheckResult): boolean {
+  return isRecent(result) && result.failures >= failuresToConfirm;
+}
 
 export const userActivities = ['login', 'submit', 'run', 'store', 'database'] as const;
 export type UserActivity = (typeof userActivities)[number];

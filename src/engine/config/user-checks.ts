@@ -5,6 +5,15 @@ import {accountingHosts, slurmNodes} from './hosts.ts';
 import type {ClusterConfig, ControllerConfig} from './schema.ts';
 import {homesDirectory, isSharedOnController} from './storage.ts';
 
+/** A site can give each of these its own disk. Slurm's supervisor tests the disk of Slurm's state itself. */
+export function dataDirectories({storage}: ClusterConfig, services: ControllerConfig['services']): readonly string[] {
+  return [
+    ...(services.mariadb ? ['/var/lib/mysql'] : []),
+    ...(services.redis ? ['/var/lib/redis'] : []),
+    ...(services.glusterfs ? [storage.gluster.brick_path] : []),
+  ];
+}
+
 export function userChecksOn(config: ClusterConfig, {hostname, services}: ControllerConfig): readonly UserCheckName[] {
   const hasNodes = slurmNodes(config).length > 0;
   const applies: Readonly<Record<UserCheckName, boolean>> = {
@@ -21,6 +30,7 @@ export function userChecksOn(config: ClusterConfig, {hostname, services}: Contro
     redis: services.redis,
     replica: services.redis,
     network: true,
+    disks: dataDirectories(config, services).length > 0,
   };
   return userCheckNames.filter((name) => applies[name] && config.health?.skip?.includes(name) !== true);
 }

@@ -39,7 +39,7 @@ export function causesOf(findings: readonly Finding[], observed: Observed): read
   return [
     ...allUnreachable(observed),
     ...withCode('ControllerLost', 'NodePartitioned', 'ControllerUnreachable').map(toHostCause('controller')),
-    ...withCode('SlurmDiskHung').map(toHostCause('controller')),
+    ...withCode('SlurmDiskHung', 'DiskHung').map(toHostCause('controller')),
     ...booting(findings, observed).map(toHostCause('controller')),
     ...withCode('ManagementPathLost').map(toHostCause('path')),
     ...plannedOperations(observed),

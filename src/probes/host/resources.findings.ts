@@ -1,6 +1,8 @@
 // The findings about a controller's mounts, disks, memory, name and clock.
 
 import {defineFindings} from '../../base/core/finding-record.ts';
+import {hasFailed} from '../../base/core/user-checks.ts';
+import {onEachController} from '../conditions.ts';
 
 export const hostResourceRecords = defineFindings({
   SiteMountMissing: {
@@ -129,6 +131,26 @@ export const hostResourceRecords = defineFindings({
       en: 'Check `dmesg` for disk errors. Put the controller into maintenance before you repair the file system.',
       ko: '`dmesg`에서 디스크 오류를 확인하십시오. 파일 시스템을 복구하기 전에 컨트롤러를 유지보수 모드로 전환하십시오.',
     },
+  },
+  DiskHung: {
+    en: 'The disk of {path} on {host} hangs',
+    ko: '{host}에서 {path}의 디스크가 응답하지 않습니다',
+    rule: {
+      en: 'Critical if a synced test write in the directory of MariaDB, Redis or the brick does not finish within 10 s, twice in a row.',
+      ko: '심각: MariaDB, Redis 또는 브릭 디렉터리에 대한 동기 쓰기 테스트가 두 번 연속 10초 안에 끝나지 않는 경우.',
+    },
+    advice: {
+      en: 'Read `dmesg` on that controller. The disk can block the volume and the database on all hosts, so power that controller off if the others are healthy.',
+      ko: '해당 컨트롤러의 `dmesg`를 확인하십시오. 이 디스크 때문에 모든 호스트에서 볼륨과 데이터베이스가 멈출 수 있으므로, 다른 컨트롤러가 정상이면 전원을 끄십시오.',
+    },
+    incident: {follows: ['host'], degrades: true},
+    when: onEachController('host', ({userChecks = []}) => {
+      const {error = ''} = userChecks.find((result) => result.name === 'disks' && hasFailed(result)) ?? {};
+      // The check prints each directory before it writes there.
+      const path = /^no response .* (\/.*)$/.exec(error)?.[1];
+      const evidence = {command: '/usr/local/lib/hpcha/user-checks disks', raw: error};
+      return path === undefined ? undefined : {level: 'critical', params: {path}, evidence};
+    }),
   },
   MemoryLow: {
     en: 'Only {percent} % of the memory on {host} is available',

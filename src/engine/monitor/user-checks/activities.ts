@@ -5,6 +5,8 @@ import {type Level, worstLevel} from '../../../base/core/level.ts';
 import type {ServiceId} from '../../../base/core/service.ts';
 import {
   failuresToConfirm,
+  hasFailed,
+  isRecent,
   type UserActivity,
   type UserActivityLevels,
   type UserCheckName,
@@ -17,7 +19,7 @@ import {userChecksOn} from '../../config/user-checks.ts';
 import {relationsOf} from '../../findings/catalogue.ts';
 import {checkMeanings} from './checks.ts';
 import {isRefusedByPolicy} from './findings.ts';
-import {type HostResult, hasFailed, isRecent, resultsOf} from './results.ts';
+import {type HostResult, resultsOf} from './results.ts';
 
 const requiredServices: Readonly<Record<UserActivity, readonly ServiceId[]>> = {
   login: ['keepalived'],

@@ -51,6 +51,7 @@ export const checkMeanings: Readonly<Record<UserCheckName, CheckMeaning>> = {
     activities: ['database'],
   },
   network: {effect: () => t('Replication can hang'), level: 'critical', services: ['host'], activities: []},
+  disks: {effect: () => t('Replication can hang'), level: 'critical', services: ['host'], activities: []},
   replica: {effect: () => t('Redis does not replicate'), level: 'warning', services: ['redis'], activities: []},
   redis: {effect: () => t('Redis writes fail'), level: 'critical', services: ['redis'], activities: ['database']},
 };

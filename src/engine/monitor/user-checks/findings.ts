@@ -3,11 +3,11 @@
 
 import {amendFinding, type Finding, type FindingCode} from '../../../base/core/finding.ts';
 import type {Text} from '../../../base/core/message.ts';
-import {type UserCheckName, userCheckNames} from '../../../base/core/user-checks.ts';
+import {hasFailed, isRecent, type UserCheckName, userCheckNames} from '../../../base/core/user-checks.ts';
 import type {Observed} from '../../cluster/service-hosts.ts';
 import {type KnownCause, knownCauses} from './causes.ts';
 import {checkMeanings} from './checks.ts';
-import {type HostResult, hasFailed, isRecent, resultsOf} from './results.ts';
+import {type HostResult, resultsOf} from './results.ts';
 
 /** Any check can fail while one of these findings exists. */
 const disruptions: readonly FindingCode[] = [
@@ -15,6 +15,7 @@ const disruptions: readonly FindingCode[] = [
   'ControllerUnreachable',
   'NodePartitioned',
   'NetworkLinkLost',
+  'DiskHung',
   'OperationLockHeld',
 ];
 

@@ -3,13 +3,10 @@
 import {readingValue} from '../../../base/core/reading.ts';
 import type {HostName} from '../../../base/core/service.ts';
 import {readingOf} from '../../../base/core/snapshot.ts';
-import {failuresToConfirm, type UserCheckName, type UserCheckResult} from '../../../base/core/user-checks.ts';
+import type {UserCheckName, UserCheckResult} from '../../../base/core/user-checks.ts';
 import type {Observed} from '../../cluster/service-hosts.ts';
 
 export type HostResult = UserCheckResult & {readonly host: HostName};
-
-/** The slowest check runs every 60 s, and may take 20 s with its diagnosis. */
-export const maxResultAgeSeconds = 150;
 
 export function resultsOf({snapshot, config}: Observed, name: UserCheckName): readonly HostResult[] {
   return config.nodes.controllers.flatMap(({hostname: host}) =>
@@ -17,12 +14,4 @@ export function resultsOf({snapshot, config}: Observed, name: UserCheckName): re
       .filter((result) => result.name === name)
       .map((result) => ({...result, host})),
   );
-}
-
-export function isRecent({ageSeconds}: HostResult): boolean {
-  return ageSeconds <= maxResultAgeSeconds;
-}
-
-export function hasFailed(result: HostResult): boolean {
-  return isRecent(result) && result.failures >= failuresToConfirm;
 }
