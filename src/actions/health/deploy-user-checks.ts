@@ -10,7 +10,7 @@ import {controllersWith, slurmClusterName} from '../../engine/config/hosts.ts';
 import {replicationAddress} from '../../engine/config/networks.ts';
 import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {homesDirectory, isSharedOnController} from '../../engine/config/storage.ts';
-import {userChecksOn} from '../../engine/config/user-checks.ts';
+import {dataDirectories, userChecksOn} from '../../engine/config/user-checks.ts';
 import {filesStep} from '../file-steps.ts';
 import {writeErrorFile} from '../glusterfs/deploy-write-check.ts';
 import {hostnames} from '../hostnames.ts';
@@ -84,6 +84,7 @@ function scriptData(config: ClusterConfig, controller: ControllerConfig): object
     slurmCluster: slurmClusterName(config),
     glusterMount: controller.services.glusterfs ? config.storage.gluster.mount_point : '',
     writeErrorFile,
+    dataDirectories: dataDirectories(config, controller.services),
     homes: isSharedOnController(config, homes, controller.hostname) ? homes : '',
     tls,
     inServiceMarker,

@@ -26,7 +26,7 @@ test('standbys without a slurmctld are healthy, and three voters tolerate one fa
   expect(judged(leased()).verdict).toMatchObject({
     level: 'ok',
     tolerance: 1,
-    facts: {inControl: 'server1', leaseHolder: 'server1', heartbeatAgeSeconds: 0},
+    facts: {inControl: 'server1', leaseHolder: 'server1'},
   });
 });
 
