@@ -16,6 +16,7 @@ export const helperProcesses: Readonly<Record<string, () => Promise<number>>> = 
   as: async () => (await import('../../portal/helpers/user/run-as-helper.ts')).runAsHelper(),
   look: async () => (await import('../../portal/helpers/probes/run-look-helper.ts')).runLookHelper(),
   'recover-galera': async () => (await import('../../controller/galera-recovery/run-recovery.ts')).runGaleraRecovery(),
+  'watch-galera-stop': async () => (await import('../../controller/galera-recovery/run-stop-watch.ts')).runStopWatch(),
   'compare-galera': async () =>
     (await import('../../controller/galera-comparison/run-comparison.ts')).runGaleraComparison(),
   'hold-brick': async () => (await import('../../controller/bricks/run-brick-helpers.ts')).runHoldBrick(),
