@@ -6,6 +6,9 @@ fail() {
   exit 1
 }
 
+# The executable decides what is kept and what may be restored (src/controller/backup).
+decide() { "$program" helper backup "$@"; }
+
 now() { date -u +%Y%m%dT%H%M%SZ; }
 
 # Runs a command and stores its exit code in $status. In a condition, bash would ignore failures inside the command.

@@ -17,12 +17,7 @@ dump_file() { printf '%s/%s.sql.gz' "$1" "${2//\//@002f}"; }
 # that it would not have chosen, and cannot create a database with such a name.
 stray_prefix='#mysql50#'
 
-# Backups of earlier versions can have dumps of stray directories.
-databases_in() {
-  find "$1" -maxdepth 1 -name '*.sql.gz' ! -name "$stray_prefix*" -printf '%f\n' | sed 's/\.sql\.gz$//; s,@002f,/,g' | sort
-}
-
-contents() { databases_in "$1" | paste -s -d ' '; }
+contents() { decide databases "$1" | paste -s -d ' '; }
 
 backup_names() { find "$path" -maxdepth 1 -regextype egrep -regex '.*/[0-9]{8}T[0-9]{6}Z' -printf '%f\n' | sort; }
 
@@ -152,12 +147,9 @@ dump_databases() {
       *) save_part "the database $database" "$(dump_file "$work" "$database")" dump "$database" ;;
     esac
   done 3<<<"$all"
-  ! lacks "$work" 'the database ' || [ -n "$(contents "$work")" ] || fail "no database could be dumped; the old backups are kept"
+  decide require-databases "$work"
   save_part 'the database accounts' "$work/accounts.sql" dump_accounts
 }
-
-# usage: lacks BACKUP-DIRECTORY [START-OF-DESCRIPTION]
-lacks() { grep -qs "^missing: ${2:-}" "$1/PROBLEMS"; }
 
 pack_settings() { pack "$1" --ignore-failed-read -C / "${settings[@]}"; }
 
@@ -177,17 +169,6 @@ finish_backup() {
   sync -f "$work"
 }
 
-# Keeps the newest backups and the backup $1. While backups lack a part, the last one with all parts is kept too.
-rotate() {
-  local complete=''
-  for name in $(backup_names); do lacks "$path/$name" || complete=$name; done
-  for name in $(backup_names | head -n "-$keep"); do
-    [ "$name" = "$1" ] || [ "$name" = "$complete" ] || rm -rf "${path:?}/$name"
-  done
-  rm -f "$index"/*
-  for name in $(backup_names); do : >"$index/$name"; done
-}
-
 # $1 names a backup that is about to be restored. The databases that it would replace must then be saved.
 take() {
   local new encrypts=true
@@ -201,12 +182,10 @@ take() {
   if [ "$encrypts" = true ]; then save_part 'the encryption of the older dumps' "$dump_password.new" encrypt_kept_dumps; fi
   finish_backup "$host_has_slurm_state" "$encrypts"
   mv -T "$work" "$new"
-  rotate "${1:-}"
+  decide prune "$path" "$index" "$keep" "${new##*/}" "$@"
   if [ -e "$new/PROBLEMS" ]; then record dump content 1; else record dump content 0; fi
   echo "$new: $(du -sh "$new" | cut -f1), databases: $(contents "$new")"
-  if [ $# -gt 0 ] && lacks "$new" 'the database '; then
-    fail "the current data could not be saved completely, so nothing is restored: $(cat "$new/PROBLEMS")"
-  fi
+  [ $# -eq 0 ] || decide require-rollback "$new"
 }
 
 dump_databases_if_possible() {
@@ -215,7 +194,7 @@ dump_databases_if_possible() {
   dump_databases
 }
 
-# Makes the backup that goes into a snapshot. It is not one of those that are kept. Exits with 3 if it lacks a part.
+# Makes the backup that goes into a snapshot. It is not one of those that are kept.
 # The databases are only one part here, because users' files must also be saved while Galera is down.
 hand_out() {
   empty_work
@@ -224,7 +203,6 @@ hand_out() {
   finish_backup "$cluster_has_slurm" false
   rm -rf "$path/cluster"
   mv "$work" "$path/cluster"
-  if lacks "$path/cluster"; then exit 3; fi
 }
 
 report_problems() {

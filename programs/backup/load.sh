@@ -5,13 +5,15 @@
 load_options=("--init-command=SET wsrep_trx_fragment_unit = 'bytes', wsrep_trx_fragment_size = 16777216")
 
 # Nothing is changed before every checksum has been compared.
-check() {
+require_undamaged() {
   [ -f "$path/$1/SHA256SUMS" ] || fail "there is no backup $1 in $path"
   (cd "$path/$1" && sha256sum --quiet --check SHA256SUMS >&2) || fail "the backup $1 is damaged"
-  ! lacks "$path/$1" 'all databases' || fail "this snapshot has no databases; choose another one with --from"
-  [ -z "${2:-}" ] || [ -f "$(dump_file "$path/$1" "$2")" ] || fail "the backup $1 has no database $2, only: $(contents "$path/$1")"
-  [ ! -e "$path/$1/PROBLEMS" ] || cat "$path/$1/PROBLEMS"
-  echo "$path/$1 is undamaged: ${2:-$(contents "$path/$1")}"
+}
+
+# usage: check NAME [DATABASE]
+check() {
+  require_undamaged "$1"
+  decide check-restore "$path/$1" "${2:-}"
 }
 
 # usage: dump_part tables|views|rest BACKUP-DIRECTORY DATABASE
@@ -98,7 +100,7 @@ repeat_failed() {
 load() {
   local backup=$1 with_accounts=$2 wanted=${3:-} unfinished=()
   [ -f "$backup/accounts.sql" ] || with_accounts=no
-  [ -n "$wanted" ] || wanted=$(databases_in "$backup")
+  [ -n "$wanted" ] || wanted=$(decide databases "$backup")
   while IFS= read -r -u 3 database; do
     [ -n "$database" ] || continue
     load_tables "$backup" "$database"
@@ -111,12 +113,9 @@ load() {
 
 # A row is one statement, and its binary columns are written with twice their size.
 restore_live() {
-  # Only the recovery of a whole cluster loads the accounts, and it continues without a part that the snapshot lacks.
-  if [ "$1" = yes ] && lacks "$path/$2" 'all databases'; then
-    echo 'this snapshot lacks the databases, which therefore start empty'
-    return
-  fi
-  check "$2" "${3:-}"
+  require_undamaged "$2"
+  # Only the recovery of a whole cluster loads the accounts.
+  if [ "$1" = yes ]; then decide check-recovery "$path/$2"; else decide check-restore "$path/$2" "${3:-}"; fi
   require_synced
   packet=$(sql 'SELECT @@GLOBAL.max_allowed_packet')
   trap 'sql "SET GLOBAL max_allowed_packet = $packet; $drop_staging"' EXIT

@@ -44,21 +44,6 @@ list_with_mounts() {
 
 list() { list_with_mounts; }
 
-# `latest` is the newest whole snapshot, because a recovery must not omit a database unless the operator chose that.
-find_snapshot() {
-  local all id newest
-  all=$(list)
-  if [ "$1" = latest ]; then
-    id=$(awk '$4 == "" { id = $1 } END { print id }' <<<"$all")
-    newest=$(tail -n 1 <<<"$all")
-    [[ $newest != *partial ]] || echo "a newer snapshot lacks some parts: $newest. To use it, add --from ${newest%% *}" >&2
-  else
-    id=$(awk -v id="$1" '$1 "" == id "" { print $1 }' <<<"$all")
-  fi
-  [ -n "$id" ] || fail "there is no snapshot $1 of $cluster; see: hpcha-tui backup list"
-  echo "$id"
-}
-
 # Older versions of restic exit with 0 although files could not be written. usage: unpack ID DIRECTORY PATH
 unpack() {
   id=$1 place=$2
@@ -73,7 +58,8 @@ unpack() {
 
 fetch() {
   open
-  id=$(find_snapshot "$1")
+  listed=$(list)
+  id=$(decide find-snapshot "$1" "$cluster" <<<"$listed")
   unpack "$id" "$path/.fetching" /cluster
   echo "$id" >"$place/cluster/id"
   rm -rf "$fetched"

@@ -16,30 +16,22 @@ files() {
     restore_path "$1"
     return
   fi
-  [ -z "$volume" ] || restore_volume
-  # An inner mount is restored after the one that contains it.
-  for mount in $(printf '%s\n' "${site_mounts[@]}" | sort); do
-    require_mounted "$mount"
-    if has_files "$mount"; then
-      echo "$mount has files, so it has survived and is left as it is. To restore a part of it, use restore --path."
-    elif snapshot_has "$mount"; then
-      restore_mount "$mount"
-    else
-      report_lacking_mount "$mount"
-    fi
-  done
-}
-
-report_lacking_mount() { echo "this snapshot lacks $1, which therefore starts empty"; }
-
-# A whole snapshot without the volume was taken with another mount point. Its restore must fail.
-restore_volume() {
   described=$(list | grep "^$(cat "$fetched/id") ")
-  if [[ $described == *partial ]] && ! snapshot_has "$volume"; then
-    report_lacking_mount "$volume"
-  else
-    restore_mount "$volume"
-  fi
+  # An inner mount is restored after the one that contains it.
+  for mount in ${volume:+"$volume"} $(printf '%s\n' "${site_mounts[@]}" | sort); do
+    require_mounted "$mount"
+    facts=()
+    [ "$mount" != "$volume" ] || facts+=(volume)
+    [[ $described != *partial ]] || facts+=(partial)
+    if has_files "$mount"; then facts+=(has-files); fi
+    if snapshot_has "$mount"; then facts+=(in-snapshot); fi
+    choice=$(decide mount-recovery "${facts[@]}")
+    case $choice in
+      restore) restore_mount "$mount" ;;
+      survived) echo "$mount has files, so it has survived and is left as it is. To restore a part of it, use restore --path." ;;
+      lacking) echo "this snapshot lacks $mount, which therefore starts empty" ;;
+    esac
+  done
 }
 
 # setup has created empty directories, and may have created test files.

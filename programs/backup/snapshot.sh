@@ -55,12 +55,6 @@ choose_password() {
   fi
 }
 
-# Prints the first errors of restic about files that it could not read. Those that were deleted meanwhile do not count.
-unreadable_files() {
-  awk '!/^Warning|(no such file or directory|[Ss]tale (NFS )?file handle)$/ && ++count <= 5 { first = first "\n  " $0 }
-    END { if (count) print "missing: files that could not be read (" count (count == 1 ? " error" : " errors") "):" first }' "$errors"
-}
-
 # restic would look for a parent with the same paths, and ours contain the name of the controller. A mount that the
 # parent lacks is read again completely.
 choose_parent() {
@@ -73,8 +67,7 @@ take_snapshot() {
   trap 'rm -rf "$path/cluster"' EXIT
   cd "$path" || exit
   : >missing
-  "$backup" hand-out || [ $? -eq 3 ]
-  [ ! -e cluster/PROBLEMS ] || sed -n '/^missing: /p' cluster/PROBLEMS >missing
+  "$backup" hand-out
   if [ ${#redis_instances[@]} -gt 0 ]; then
     attempt save_redis 2>"$errors"
     if [ "$status" != 0 ]; then
@@ -88,22 +81,23 @@ take_snapshot() {
   output=$(with_lock backup --host "$cluster" ${parent:+--parent "${parent%% *}"} \
     "${excludes[@]}" cluster "${sources[@]}") || code=$?
   case $code in
-    0) ;;
+    0) : >"$errors" ;;
     # restic has saved a snapshot of all files that it could read.
-    3) unreadable_files >>missing ;;
+    3) ;;
     *) restic_failed backup ;;
   esac
   require_mounted "${sources[@]}"
   id=$(sed -n 's/^snapshot \(.*\) saved/\1/p' <<<"$output")
   # Without an ID, restic would tag every snapshot.
   [ -n "$id" ] || fail "restic did not print the ID of the new snapshot"
-  if [ -s missing ]; then tag=partial; else tag=whole; fi
+  gaps=$(decide snapshot-gaps cluster missing "$errors")
+  if [ -n "$gaps" ]; then tag=partial; else tag=whole; fi
   with_lock --quiet tag --add "$tag" "$id" >/dev/null || restic_failed tag
   # Each tag has its own retention, so partial snapshots never displace whole ones.
   with_lock --quiet forget --host "$cluster" --group-by host,tags "${retention[@]}" --prune >/dev/null || restic_failed prune
   grep -E '^(Files|Added|processed)' <<<"$output"
   list | tail -n 1
-  [ ! -s missing ] || fail "the snapshot has everything except this:"$'\n'"$(cat missing)"
+  [ -z "$gaps" ] || fail "the snapshot has everything except this:"$'\n'"$gaps"
 }
 
 take() {

@@ -9,6 +9,7 @@ import {promisify} from 'node:util';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {backupPrograms} from '../../src/actions/mariadb/backup-files.ts';
 import {renderPlain} from '../../src/actions/render.ts';
+import {backupHelper} from '../backup/helper-command.ts';
 
 const run = promisify(execFile);
 const copiesName = "NAS (old) & o'brien $x";
@@ -19,6 +20,7 @@ beforeEach(async () => {
   const data = {
     // Administrators often give a shared directory such a name.
     path: join(place, copiesName),
+    program: join(place, 'hpcha-tui'),
     index: join(place, 'index'),
     proof: 'proof',
     keep: 2,
@@ -32,6 +34,7 @@ beforeEach(async () => {
     ...backupPrograms(),
   };
   await writeFile(data.dumpPassword, 'first password');
+  await program('hpcha-tui', `#!/bin/bash\n${backupHelper}\n`);
   await program('backup', renderPlain('backup/backup.sh', data));
   await program(
     'mariadb',
@@ -105,7 +108,7 @@ it('rotates out old backups, but keeps the one being restored and unrelated file
 });
 
 it.each([
-  ['a database that receives a copy itself', {STATE: 'Joining'}, 'is Joining, not Synced'],
+  ['a server that is a joiner', {STATE: 'Joining'}, 'is Joining, not Synced'],
   ['a disk on which there is no room', {BYTES: String(2 ** 60)}, 'MiB are needed'],
   ['a server whose dumps all break off', {CUT: 'yes'}, 'no database could be dumped'],
 ])('makes no backup of %s, and deletes no old one', async (_what, env, why) => {
@@ -272,7 +275,7 @@ describe('the backup for a snapshot', () => {
     ['the dumps would not fit', {BYTES: String(2 ** 60)}, 'MiB are needed'],
     ['all dumps break off', {CUT: 'yes'}, 'no database could be dumped'],
   ])("has the settings and Slurm's state if %s", async (_what, env, why) => {
-    await expect(backup(['hand-out'], env)).rejects.toMatchObject({code: 3});
+    await backup(['hand-out'], env);
     const directory = join(place, copiesName, 'cluster');
     expect(await readdir(directory)).toEqual(['PROBLEMS', 'SHA256SUMS', 'settings.tar.gz', 'slurm-state.tar.gz']);
     expect(await readFile(join(directory, 'PROBLEMS'), 'utf8')).toMatch(
@@ -281,7 +284,7 @@ describe('the backup for a snapshot', () => {
   });
 
   it('without databases is refused by a restore of databases, but not by the recovery of a cluster', async () => {
-    await expect(backup(['hand-out'], {STATE: 'Initialized'})).rejects.toMatchObject({code: 3});
+    await backup(['hand-out'], {STATE: 'Initialized'});
     for (const verb of ['check', 'restore'])
       await expect(backup([verb, 'cluster'])).rejects.toMatchObject({stderr: expect.stringContaining('no databases')});
     expect((await backup(['restore-with-accounts', 'cluster'])).stdout).toContain('which therefore start empty');

@@ -3,9 +3,11 @@
 import {describe, expect, it} from 'vitest';
 import {backupFunctions} from '../../src/actions/mariadb/backup-files.ts';
 import {renderPlain} from '../../src/actions/render.ts';
+import {backupHelper} from '../backup/helper-command.ts';
 import {scratchHost} from '../support/scratch-host.ts';
 
 const script = renderPlain('backup/archive.sh', {
+  program: 'hpcha-tui',
   keys: '/etc/keys',
   volume: '/mnt/volume',
   siteMounts: ['/mnt/site'],
@@ -54,7 +56,7 @@ esac`;
 
 const backup = `
 mkdir var/backups/cluster
-if [ -e state-hangs ]; then echo "missing: Slurm's state" >var/backups/cluster/PROBLEMS; exit 3; fi
+if [ -e state-hangs ]; then echo "missing: Slurm's state" >var/backups/cluster/PROBLEMS; exit; fi
 touch var/backups/cluster/slurm-state.tar.gz`;
 
 /** A controller whose repository has one snapshot. Each condition is a file that the stand-ins look for. */
@@ -63,6 +65,7 @@ function controller(...conditions: readonly string[]) {
     {
       restic,
       backup,
+      'hpcha-tui': `cd "$OLDPWD"\n${backupHelper}`,
       findmnt: '[[ ! -e unmounted || $* != *gluster* ]]',
       stat: '[[ ! -e server-down || $* != */mnt/site/ ]]',
     },

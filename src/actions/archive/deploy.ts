@@ -1,6 +1,8 @@
 // Steps that install restic, its keys and its timer on the database controllers.
 
+import {executablePath} from '../../base/core/executable-path.ts';
 import type {FilesOperation} from '../../base/core/operation.ts';
+import type {Step} from '../../base/core/plan.ts';
 import type {Content} from '../../base/core/secret.ts';
 import type {HostName} from '../../base/core/service.ts';
 import {inProgressDirectory} from '../../base/core/written-files.ts';
@@ -16,20 +18,23 @@ import {
   mountPointOf,
   siteMounts,
 } from '../../engine/config/storage.ts';
-import {exitsZero} from '../command-operations.ts';
+import {exitsZero, idempotentProgram} from '../command-operations.ts';
 import type {RootFile} from '../file-steps.ts';
 import {hostnames} from '../hostnames.ts';
 import {backupDirectory, backupFunctions, backupIndex, backupScript} from '../mariadb/backup-files.ts';
 import {packageStep} from '../package-step.ts';
 import type {PlanFragment} from '../plan-fragment.ts';
 import {inSequence, stageFragment, unassignedStage} from '../plan-fragment.ts';
+import {programStep} from '../program-step.ts';
 import {render} from '../render.ts';
 import {redisPassword} from '../secret-refs.ts';
 import {slurmPaths} from '../slurm/paths.ts';
+import {step} from '../step.ts';
 
 export const archiveProgram = '/usr/local/lib/hpcha/archive';
 export const restoreMarker = 'restore+all';
 
+const restoreMarkerPath = `${inProgressDirectory}/${restoreMarker}`;
 const keys = '/etc/hpcha/archive';
 export const archivePasswordFile = `${keys}/password`;
 const timer = 'hpcha-archive.timer';
@@ -51,6 +56,7 @@ export function installArchiveTools(
     t('install restic'),
     hosts.flatMap((on) => [
       packageStep(unassignedStage, on, ['restic']),
+      programStep(unassignedStage, on, config),
       {
         on,
         title: t('write the snapshot script, units and keys'),
@@ -88,6 +94,12 @@ export function archiveSetup(config: ClusterConfig, hosts = snapshotHosts(config
   );
 }
 
+/** It also runs without a repository, because the cluster may have had one. */
+export function deleteLeftoversStep(stage: string, on: HostName, config: ClusterConfig): Step {
+  const operation = idempotentProgram('backup/leftovers', 'delete', backupDirectory(config, on), restoreMarkerPath);
+  return step({stage, on, title: t('delete the fetched snapshot'), operation});
+}
+
 export function archiveRedisKeyFile(content: Content): RootFile {
   return {path: `${keys}/redis`, content, mode: '0600', marks: []};
 }
@@ -108,6 +120,7 @@ function filesOn(on: HostName, config: ClusterConfig, redisKey: Content): FilesO
   const isHourly = backup.every === 'hourly';
   const data = {
     keys,
+    program: executablePath,
     script: archiveProgram,
     backup: backupScript,
     repository: backup.repository,
@@ -118,7 +131,7 @@ function filesOn(on: HostName, config: ClusterConfig, redisKey: Content): FilesO
     stateMount: mountPointOf(config, slurmPaths(config).state) ?? '',
     state: slurmPaths(config).state,
     path: backupDirectory(config, on),
-    restoring: `${inProgressDirectory}/${restoreMarker}`,
+    restoring: restoreMarkerPath,
     instances: controllersWith(config, 'redis').flatMap((controller) =>
       (redis.mode === 'cluster' ? [6379, 6380] : [6379]).map((port) => `${replicationAddress(controller)}:${port}`),
     ),

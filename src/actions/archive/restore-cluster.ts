@@ -1,5 +1,6 @@
 // Plans `restore --all`, which rebuilds the whole cluster on new hosts from a snapshot, or from a dump that it names.
 
+import {backupNamePattern} from '../../base/core/backup-results.ts';
 import type {PlanResult} from '../../base/core/plan.ts';
 import type {HostName} from '../../base/core/service.ts';
 import {t} from '../../base/text/phrases.ts';
@@ -7,7 +8,7 @@ import {controllersWith} from '../../engine/config/hosts.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {runAlways, shellProgram, verifyCommand} from '../command-operations.ts';
 import {criticalFinding} from '../common-findings.ts';
-import {backupDirectory, backupNamePattern, backupScript} from '../mariadb/backup-files.ts';
+import {backupDirectory, backupScript} from '../mariadb/backup-files.ts';
 import {fetchedBackup} from '../mariadb/restore.ts';
 import {inSequence, noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {removeProgressMarkers} from '../progress-markers.ts';

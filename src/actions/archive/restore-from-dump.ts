@@ -40,7 +40,7 @@ export function planRestoreFromDump(context: Context, name: string): PlanResult 
     fetch: stageFragment('restore-look', t('verify the backup'), [
       ...dumpPasswordSteps(unassignedStage, on, config),
       // The timer is left to `setup`, because there is no database yet.
-      ...backupScriptSteps(unassignedStage, on, config).filter(({operation}) => operation.kind === 'files'),
+      ...backupScriptSteps(unassignedStage, on, config).filter(({operation}) => operation.kind !== 'unit'),
       {on, title: verifyTitle, operation: verifyCommand([backupScript, 'check', name]), timeoutMs: backupTimeoutMs},
     ]),
     restoreSecrets: shellProgram('backup/secrets-from-dump', backupScript, directory),

@@ -4,7 +4,7 @@ import {posix} from 'node:path';
 import type {ActionInput} from '../../base/core/action-form.ts';
 import type {Text} from '../../base/core/message.ts';
 import type {EvidenceTable, PlanResult} from '../../base/core/plan.ts';
-import type {ResticListing} from '../../base/core/restic-snapshot.ts';
+import {findSnapshot, type ResticListing} from '../../base/core/restic-snapshot.ts';
 import type {HostName} from '../../base/core/service.ts';
 import {t} from '../../base/text/phrases.ts';
 import {hasSlurmLease} from '../../engine/config/hosts.ts';
@@ -56,7 +56,7 @@ function chooseSnapshot(from: string, listing: ResticListing | undefined): Chose
   if (listing.kind === 'unreadable')
     return {...asGiven, evidence: {head: [t('The snapshots could not be listed.')], rows: [[listing.why]]}};
   const {oldestFirst} = listing;
-  const chosen = oldestFirst.findLast(({id, isPartial}) => (from === 'latest' ? !isPartial : id === from));
+  const chosen = findSnapshot(oldestFirst, from);
   if (chosen === undefined) return {...asGiven, evidence: snapshotTable(oldestFirst)};
   return {
     id: chosen.id,

@@ -5,6 +5,11 @@ import type {HostName} from '../../base/core/service.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
 
 export const backupScript = '/usr/local/lib/hpcha/backup';
+/**
+ * The executable that the backup script runs. `backup` and `restore` install it together with the script, and must not
+ * replace the executable of the running services. `setup` makes it a hard link to that one.
+ */
+export const backupProgram = '/usr/local/lib/hpcha/backup-decisions';
 export const backupService = 'hpcha-backup.service';
 export const backupTimer = 'hpcha-backup.timer';
 
@@ -18,9 +23,6 @@ export function backupDirectory(config: ClusterConfig, host: HostName): string {
 
 /** The database that the backup test creates, restores and drops. */
 export const backupTestDatabase = 'hpcha_backup_proof';
-
-/** A backup is named after its UTC time, such as 20261218T023000Z, so names sort by age. */
-export const backupNamePattern = /^\d{8}T\d{6}Z$/;
 
 /** The shell functions of these files in `programs/backup/`, after the shared ones. */
 export function backupFunctions(...names: readonly string[]): string {

@@ -1,17 +1,22 @@
 // Installs the backup script and the timer that runs it every night.
 
+import {executablePath} from '../../base/core/executable-path.ts';
 import type {Step} from '../../base/core/plan.ts';
 import type {HostName} from '../../base/core/service.ts';
 import {t} from '../../base/text/phrases.ts';
 import {controllersWith, hasSlurmLease} from '../../engine/config/hosts.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
+import {exitsZero} from '../command-operations.ts';
+import {programStep} from '../program-step.ts';
 import {render} from '../render.ts';
 import {leaseCommand} from '../slurm/lease/command.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {step} from '../step.ts';
+import {timeouts} from '../timeouts.ts';
 import {
   backupDirectory,
   backupIndex,
+  backupProgram,
   backupPrograms,
   backupScript,
   backupService,
@@ -21,12 +26,39 @@ import {
 import {databaseAccounts} from './deploy-accounts.ts';
 import {dumpPasswordPath} from './dump-password.ts';
 
-/** A plain script and a local timer, so that the nightly backup needs neither a console nor hpcha-tui. */
+/** For `backup` and `restore`, which also work on a cluster that another version, or another tool, has deployed. */
 export function backupScriptSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
+  const upload = step({
+    stage,
+    on,
+    title: t('install the hpcha-tui executable'),
+    operation: {kind: 'program', path: backupProgram},
+    timeoutMs: timeouts.executableUpload,
+  });
+  return [upload, ...scriptAndTimerSteps(stage, on, config)];
+}
+
+export function backupSetupSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
+  const link = step({
+    stage,
+    on,
+    title: t('write {path}', {path: backupProgram}),
+    operation: {
+      kind: 'exec',
+      argv: ['ln', '-f', executablePath, backupProgram],
+      unless: exitsZero(['test', executablePath, '-ef', backupProgram]),
+    },
+  });
+  return [programStep(stage, on, config), link, ...scriptAndTimerSteps(stage, on, config)];
+}
+
+/** The timer is local, so that the nightly backup needs no console. */
+function scriptAndTimerSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
   const {keep, at} = config.backup;
   const slurmHosts = controllersWith(config, 'slurm');
   const data = {
     path: backupDirectory(config, on),
+    program: backupProgram,
     keep,
     index: backupIndex,
     proof: backupTestDatabase,

@@ -12,14 +12,14 @@ import {galeraName} from '../../engine/cluster/galera-name.ts';
 import {arbitratorOf, galeraSize} from '../../engine/cluster/mariadb.ts';
 import {controllersWith} from '../../engine/config/hosts.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
-import {archiveSetup} from '../archive/deploy.ts';
+import {archiveSetup, deleteLeftoversStep} from '../archive/deploy.ts';
 import {hostnames} from '../hostnames.ts';
 import type {Phase, PhasePart} from '../phase.ts';
 import {noStages, type PlanFragment} from '../plan-fragment.ts';
 import {checkOn} from '../step.ts';
 import {accountSteps} from './deploy-accounts.ts';
 import {arbitratorSteps} from './deploy-arbitrator.ts';
-import {backupScriptSteps} from './deploy-backup.ts';
+import {backupSetupSteps} from './deploy-backup.ts';
 import {decideGalera, type GaleraDecision} from './deploy-decide.ts';
 import {recoveryStage, recoverySteps} from './deploy-recovery.ts';
 import {laterOptionsStep, replicationSettingsStep} from './deploy-replication.ts';
@@ -96,7 +96,8 @@ function planMariadb(snapshot: Snapshot, config: ClusterConfig): PhasePart {
         laterOptionsStep(stages.server.id, controller.hostname),
         ...serverSteps(stages.server.id, controller, evidence, snapshot, config),
         ...dumpPasswordSteps(stages.server.id, controller.hostname, config),
-        ...backupScriptSteps(stages.server.id, controller.hostname, config),
+        ...backupSetupSteps(stages.server.id, controller.hostname, config),
+        deleteLeftoversStep(stages.server.id, controller.hostname, config),
       ]),
       ...evidence.map((node) =>
         replicationSettingsStep(stages.replication.id, node.host, tls, restartMarks(node), config),

@@ -1,5 +1,8 @@
 // The results that programs/backup/common.sh records as empty files named `.KIND.ASPECT.RESULT.TIME`.
 
+/** A backup is named after its UTC time, such as 20261218T023000Z, so names sort by age. */
+export const backupNamePattern = /^\d{8}T\d{6}Z$/;
+
 export type BackupKind = 'dump' | 'snapshot';
 
 export type BackupResult = {

@@ -20,3 +20,8 @@ export function parseResticSnapshots(output: string): readonly ResticSnapshot[] 
     ([, id = '', time = '', partial]) => ({id, time, isPartial: partial !== undefined}),
   );
 }
+
+/** `latest` is the newest whole snapshot, because a recovery must not omit a part unless the operator chose that. */
+export function findSnapshot(oldestFirst: readonly ResticSnapshot[], from: string): ResticSnapshot | undefined {
+  return oldestFirst.findLast(({id, isPartial}) => (from === 'latest' ? !isPartial : id === from));
+}

@@ -10,13 +10,14 @@ import type {Bind} from './options.ts';
 import {printFailure} from './print-failure.ts';
 
 /** Each helper imports only what it needs, because it is started for a single request. */
-export const helperProcesses: Readonly<Record<string, () => Promise<number>>> = {
+export const helperProcesses: Readonly<Record<string, (args: readonly string[]) => Promise<number>>> = {
   act: async () => (await import('../../portal/helpers/operations/run-act-helper.ts')).runActHelper(),
   peer: async () => (await import('../../controller/peer/run-peer-helper.ts')).runPeerHelper(),
   as: async () => (await import('../../portal/helpers/user/run-as-helper.ts')).runAsHelper(),
   look: async () => (await import('../../portal/helpers/probes/run-look-helper.ts')).runLookHelper(),
   'recover-galera': async () => (await import('../../controller/galera-recovery/run-recovery.ts')).runGaleraRecovery(),
   'watch-galera-stop': async () => (await import('../../controller/galera-recovery/run-stop-watch.ts')).runStopWatch(),
+  backup: async (args) => (await import('../../controller/backup/run-backup-helper.ts')).runBackupHelper(args),
   'compare-galera': async () =>
     (await import('../../controller/galera-comparison/run-comparison.ts')).runGaleraComparison(),
   'hold-brick': async () => (await import('../../controller/bricks/run-brick-helpers.ts')).runHoldBrick(),
@@ -27,16 +28,16 @@ export const helperProcesses: Readonly<Record<string, () => Promise<number>>> = 
 
 /** Runs a helper directly. Any other command line goes to the full parser, which reports the error. Never throws. */
 export async function runProgram(argv: readonly string[], io: CliIo): Promise<number> {
-  const [, name = ''] = argv;
-  const run = argv.length === 2 && Object.hasOwn(helperProcesses, name) ? helperProcesses[name] : undefined;
+  const [, name = '', ...args] = argv;
+  const run = Object.hasOwn(helperProcesses, name) ? helperProcesses[name] : undefined;
   if (run === undefined) return (await import('./program.ts')).runProgram(argv, io);
-  return printFailure(run(), io);
+  return printFailure(run(args), io);
 }
 
 export function addHelperCommand(program: Command, bind: Bind): void {
   bind(program.command('helper <name>', {hidden: true}), async (_io, _options, [name = '']) => {
     const run = Object.entries(helperProcesses).find(([one]) => one === name)?.[1];
-    if (run !== undefined) return run();
+    if (run !== undefined) return run([]);
     const hint = t('valid values: {names}', {names: Object.keys(helperProcesses).join(', ')});
     throw new HpchaError({code: 'usage', where: 'helper', what: `unknown helper ${name}`, hint});
   });
