@@ -19,7 +19,6 @@ import {observersOf} from '../../engine/config/hosts.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {alertOf, describeIncident, type Letterhead} from './compose.ts';
 import {claimSchema, Dispatcher, type DispatcherDeps} from './dispatcher.ts';
-import {mergeNotice, type Notice, noticesOf} from './notices.ts';
 import {type Entry, entrySchema, nextMessage, Outbox, progress} from './outbox.ts';
 import {turnMs, WaitingTimes} from './turns.ts';
 
@@ -41,8 +40,8 @@ const replicaSchema = z.object({
   majoritySince: z.number().nullable(),
 });
 
-/** What controllers exchange along with their readings. Earlier versions know only `notices`. */
-export type AlertOffer = {readonly notices: readonly Notice[]; readonly outbox: z.output<typeof replicaSchema>};
+/** What controllers exchange along with their readings. */
+export type AlertOffer = {readonly outbox: z.output<typeof replicaSchema>};
 
 /** A controller that has just booted would otherwise alert about peers that are still booting. */
 const warmUpMs = 60_000;
@@ -86,18 +85,14 @@ export class Notifier {
   offer(): AlertOffer {
     const entries = this.#outbox.all();
     const outbox = {entries, claims: this.#dispatcher.claims(), majoritySince: this.#majoritySince()};
-    return {notices: noticesOf(entries), outbox: {format: 1, ...outbox}};
+    return {outbox: {format: 1, ...outbox}};
   }
 
-  hear(
-    peer: HostName,
-    {notices = [], outbox}: {readonly notices?: readonly Notice[]; readonly outbox?: unknown},
-  ): void {
-    // A peer of another version has no outbox, or one in another format.
+  hear(peer: HostName, {outbox}: {readonly outbox?: unknown}): void {
+    // A peer of another version may have another format.
     const replica = replicaSchema.safeParse(outbox).data;
     this.#dispatcher.hear(peer, replica?.claims ?? []);
-    if (replica === undefined) for (const notice of notices) mergeNotice(this.#outbox, peer, notice);
-    else for (const entry of replica.entries) this.#outbox.merge(entry);
+    for (const entry of replica?.entries ?? []) this.#outbox.merge(entry);
     for (const since of [replica?.majoritySince, this.#majoritySince()])
       if (typeof since === 'number') this.#outbox.discardMinorityView(since);
   }

@@ -58,7 +58,7 @@ export async function openNotifier(
   return {
     offer: () => notifier.offer(),
     // The decoder of updates turns sentences into phrases, but the outbox holds plain strings.
-    hear: (peer, {notices, outbox}) => notifier.hear(peer, JSON.parse(JSON.stringify({notices, outbox}))),
+    hear: (peer, {outbox}) => notifier.hear(peer, JSON.parse(JSON.stringify({outbox}))),
     follow: (judgement, reached) => {
       notifier.follow(judgement, reached);
       beat?.();

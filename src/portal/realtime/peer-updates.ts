@@ -12,7 +12,6 @@ import {
   type Snapshot,
 } from '../../base/core/snapshot.ts';
 import {decodeValue, encodeValue} from '../../base/text/json-codec.ts';
-import type {Notice} from '../alerts/notices.ts';
 
 export type OwnReadings = {readonly [P in PerHostProbe]?: Reading<PerHostFacts[P]>};
 export type SharedReadings = {readonly [P in PerClusterProbe]?: Reading<PerClusterFacts[P]>};
@@ -29,8 +28,6 @@ export type PeerUpdate = {
   readonly changes: number;
   readonly own: OwnReadings;
   readonly shared: SharedReadings;
-  /** The alerts that any controller has sent. */
-  readonly notices?: readonly Notice[];
   /** The sender's replica of the alert outbox, which the notifier validates. */
   readonly outbox?: unknown;
 };

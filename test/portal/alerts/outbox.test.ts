@@ -3,7 +3,6 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {asFinding} from '../../../src/base/core/finding.ts';
-import type {Notice} from '../../../src/portal/alerts/notices.ts';
 import {type Arrival, during, hosts, incident, type Period, simulate} from './support/simulation.ts';
 
 const certificate = asFinding({code: 'WebCertificateMissing', level: 'warning', where: 'server3', params: {}});
@@ -207,45 +206,4 @@ it('retries a mail only for the recipient that was deferred, and reports one tha
   });
   expect(envelopes).toEqual([undefined, ['b@x']]);
   expect(isFailing).toBe(true);
-});
-
-describe('beside a controller of an earlier version', () => {
-  const incidents = faultDuring('warning', [100, 200]);
-  const notice = {channel: 0, key: fault, what: 'a fault', since: 100_000};
-
-  it.each([
-    [1000, ['resolved']],
-    [211, []],
-  ])('does not repeat what that one sent, if it sends the end at second %i', async (endSentAt, expected) => {
-    const {arrived} = await simulate({
-      seconds: 400,
-      incidents,
-      eachSecond: (second, running) => {
-        const sent: Notice =
-          second < endSentAt
-            ? {...notice, state: 'told', at: Math.min(second, 199) * 1000}
-            : {...notice, state: 'over', at: endSentAt * 1000};
-        if (second >= 100) for (const each of running.values()) each.hear('old', {notices: [sent]});
-      },
-    });
-    expect(arrived.map(({state}) => state)).toEqual(expected);
-  });
-
-  it('offers what was delivered in the form that it reads', async () => {
-    const offered = new Set<string>();
-    await simulate({
-      seconds: 300,
-      incidents,
-      eachSecond: (_second, running) =>
-        void offered.add(
-          String(
-            running
-              .get('server2')
-              ?.offer()
-              .notices.map(({key, state}) => `${key} ${state}`),
-          ),
-        ),
-    });
-    expect([...offered]).toEqual(['', `${fault} told`, `${fault} over`]);
-  });
 });
