@@ -17,7 +17,13 @@ const mails: Mail[] = [];
 
 beforeAll(async () => {
   site = await ownLab('hpchaalerts', '--controllers', '3', '--compute', '1', '--traits', 'quick');
-  const channel = {type: 'email', smtp_host: `${site.net}.1`, smtp_port: mailPort, to: 'admin@site.test'};
+  const channel = {
+    type: 'email',
+    smtp_host: `${site.net}.1`,
+    smtp_port: mailPort,
+    tls: 'optional',
+    to: 'admin@site.test',
+  };
   site.edit((file) => file.setIn(['alerts'], file.createNode({channels: [channel]})));
   await startMailServer();
   await site.run('setup');

@@ -70,7 +70,11 @@ function slurm_job_modify() return slurm.SUCCESS end
       },
       users: [{name: 'kim', uid: 2001, groups: ['users', 'hpc'], account: 'physics'}],
       files: [{source: 'images', to: '/opt/apptainers'}],
-      alerts: {channels: [{type: 'email', smtp_host: `${site.net}.1`, smtp_port: mailPort, to: 'admin@site.test'}]},
+      alerts: {
+        channels: [
+          {type: 'email', smtp_host: `${site.net}.1`, smtp_port: mailPort, tls: 'optional', to: 'admin@site.test'},
+        ],
+      },
       'database.options': {max_connections: 321},
       'redis.options': {'repl-backlog-size': '4mb'},
       'web.nginx_include': 'own.nginx',

@@ -30,6 +30,7 @@ async function sent({alerts = {}, silenced = false, broken = '', kind = 'control
         zoneOffsetMinutes: () => 0,
         isSilenced: () => silenced,
         failed: () => undefined,
+        destinations: ['mail'],
         stored: [],
         store: () => undefined,
         send: async (_channel, {state}) => {

@@ -114,9 +114,13 @@ const channelSchema = z.strictObject({
       'Sender of the email. Default: user if that is a mail address, or else hpcha@ followed by the name of the sending controller.',
     ),
   smtp_host: z.string().optional().describe('SMTP server. Required for email.'),
-  smtp_port: port
+  smtp_port: port.optional().describe('SMTP port. Port 465 uses implicit TLS; other ports use STARTTLS. Default: 25.'),
+  tls: z
+    .enum(['required', 'optional'])
     .optional()
-    .describe('SMTP port. Port 465 uses implicit TLS; other ports use STARTTLS if the server offers it. Default: 25.'),
+    .describe(
+      'With optional, a relay without user may lack STARTTLS or a valid certificate. Default: required, but optional for localhost.',
+    ),
   user: z
     .string()
     .optional()

@@ -21,15 +21,28 @@ export function defaultSender(user: string | undefined, host: string): string {
   return user?.includes('@') ? user : `hpcha@${host}`;
 }
 
+/** A password is never sent without TLS. A relay on the controller itself needs none by default. */
+export function requiresTls({smtp_host: host = '', user, tls}: Channel): boolean {
+  if (user !== undefined) return true;
+  return tls === undefined ? !/^(localhost|127(\.\d+){3}|::1)$/.test(host) : tls === 'required';
+}
+
+function withTlsHint(thrown: unknown): unknown {
+  if (!(thrown instanceof Error) || !/STARTTLS|certificate/.test(thrown.message)) return thrown;
+  const hint = 'Give the relay a certificate that the controllers trust, or set tls: optional for this channel.';
+  return new Error(`${thrown.message}. ${hint}`);
+}
+
 /** Rejects if no recipient was accepted. */
 export async function sendMail(
-  {smtp_host: host = '', smtp_port: port = 25, user, from: configuredFrom, to = []}: Channel,
+  channel: Channel,
   password: Secret | undefined,
   {id, subject, text, sender}: Alert,
   {recipients, responseTimeoutMs}: MailOptions,
 ): Promise<Delivery> {
+  const {smtp_host: host = '', smtp_port: port = 25, user, from: configuredFrom, to = []} = channel;
   const from = configuredFrom ?? defaultSender(user, sender);
-  const {rejectedErrors = []} = await createTransport({
+  const sending = createTransport({
     host,
     port,
     secure: port === 465,
@@ -37,11 +50,9 @@ export async function sendMail(
     connectionTimeout: connectMs,
     greetingTimeout: responseTimeoutMs ?? greetingMs,
     socketTimeout: responseTimeoutMs ?? confirmationMs,
-    // A password is sent only to a server with a valid certificate. Without a password, TLS is opportunistic, as
-    // between mail servers (RFC 7435).
-    ...(user === undefined
-      ? {opportunisticTLS: true, tls: {rejectUnauthorized: port === 465}}
-      : {requireTLS: true, auth: {user, pass: password?.reveal() ?? ''}}),
+    // Optional TLS is opportunistic, as between mail servers (RFC 7435).
+    ...(requiresTls(channel) ? {requireTLS: true} : {opportunisticTLS: true, tls: {rejectUnauthorized: port === 465}}),
+    ...(user !== undefined && {auth: {user, pass: password?.reveal() ?? ''}}),
   }).sendMail({
     from,
     to,
@@ -50,6 +61,9 @@ export async function sendMail(
     messageId: `<${id}@hpcha-tui.invalid>`,
     headers: {'auto-submitted': 'auto-generated'},
     ...(recipients && {envelope: {from, to: [...recipients]}}),
+  });
+  const {rejectedErrors = []} = await sending.catch((thrown: unknown) => {
+    throw user === undefined && port !== 465 ? withTlsHint(thrown) : thrown;
   });
   if (rejectedErrors.length === 0) return {};
   const reason = rejectedErrors.map(({recipient, response}) => `${recipient}: ${response}`).join('; ');

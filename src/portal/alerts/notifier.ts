@@ -18,6 +18,7 @@ import type {Judgement} from '../../base/core/verdict.ts';
 import {observersOf} from '../../engine/config/hosts.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {alertOf, describeIncident, type Letterhead} from './compose.ts';
+import {moveToChannels} from './destinations.ts';
 import {claimSchema, Dispatcher, type DispatcherDeps} from './dispatcher.ts';
 import {type Entry, entrySchema, nextMessage, Outbox, progress} from './outbox.ts';
 import {turnMs, WaitingTimes} from './turns.ts';
@@ -26,6 +27,8 @@ export type NotifierDeps = DispatcherDeps & {
   readonly config: ClusterConfig;
   readonly zoneOffsetMinutes: () => number;
   readonly isSilenced: (about: string) => boolean;
+  /** The ID of each channel's destination. */
+  readonly destinations: readonly string[];
   /** The entries from before the last restart. */
   readonly stored: readonly Entry[];
   /** Receives all entries about once a second. */
@@ -36,6 +39,7 @@ const replicaSchema = z.object({
   format: z.literal(1),
   entries: z.array(entrySchema).readonly(),
   claims: z.array(claimSchema).readonly(),
+  destinations: z.array(z.string()).readonly().optional(),
   /** Since when the controller has reached a majority without interruption. */
   majoritySince: z.number().nullable(),
 });
@@ -85,14 +89,16 @@ export class Notifier {
   offer(): AlertOffer {
     const entries = this.#outbox.all();
     const outbox = {entries, claims: this.#dispatcher.claims(), majoritySince: this.#majoritySince()};
-    return {outbox: {format: 1, ...outbox}};
+    return {outbox: {format: 1, destinations: this.#deps.destinations, ...outbox}};
   }
 
   hear(peer: HostName, {outbox}: {readonly outbox?: unknown}): void {
     // A peer of another version may have another format.
     const replica = replicaSchema.safeParse(outbox).data;
-    this.#dispatcher.hear(peer, replica?.claims ?? []);
-    for (const entry of replica?.entries ?? []) this.#outbox.merge(entry);
+    const {claims = [], entries = [], destinations: theirs} = replica ?? {};
+    const ours = this.#deps.destinations;
+    this.#dispatcher.hear(peer, moveToChannels(claims, theirs, ours));
+    for (const entry of moveToChannels(entries, theirs, ours)) this.#outbox.merge(entry);
     for (const since of [replica?.majoritySince, this.#majoritySince()])
       if (typeof since === 'number') this.#outbox.discardMinorityView(since);
   }

@@ -9,6 +9,7 @@ import type {WebContext} from '../app/web-app.ts';
 import {errorFields} from '../app/web-log.ts';
 import {ifGiven} from '../settings.ts';
 import {sendAlert} from './channels.ts';
+import {readDestinations} from './destinations.ts';
 import {heartbeat} from './heartbeat.ts';
 import {requestUrl} from './http-request.ts';
 import {Notifier} from './notifier.ts';
@@ -23,13 +24,15 @@ export async function openNotifier(
 ): Promise<Alerting> {
   const {settings, now, log, credential, health} = context;
   const channels = config.alerts?.channels ?? [];
-  const file = new OutboxFile(join(directory, 'outbox.json'), (thrown) =>
+  const destinations = await readDestinations(channels, credential);
+  const file = new OutboxFile(join(directory, 'outbox.json'), destinations, (thrown) =>
     log('error', 'outbox-file-failed', errorFields(thrown)),
   );
   const notifier = new Notifier({
     config,
     node: settings.node,
     now,
+    destinations,
     stored: await file.load(),
     store: (entries) => void file.save(entries),
     send: (index, alert, recipients) => sendAlert({channels, index, credential}, alert, {recipients}),

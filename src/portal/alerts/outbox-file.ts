@@ -4,9 +4,14 @@ import {readFile} from 'node:fs/promises';
 import * as z from 'zod';
 import {systemCode} from '../../base/core/system-code.ts';
 import {writeDurably} from '../../base/system/write-durably.ts';
+import {moveToChannels} from './destinations.ts';
 import {type Entry, entrySchema} from './outbox.ts';
 
-const fileSchema = z.object({format: z.literal(1), entries: z.array(entrySchema)});
+const fileSchema = z.object({
+  format: z.literal(1),
+  entries: z.array(entrySchema),
+  destinations: z.array(z.string()).optional(),
+});
 
 /** `seenAt` changes every second during an incident, which alone is worth a write only this often. */
 const sightingMs = 60_000;
@@ -14,20 +19,23 @@ const sightingMs = 60_000;
 /** No method rejects: alerts must be sent even if the disk is full or broken. Errors are passed to `failed`. */
 export class OutboxFile {
   readonly #path: string;
+  readonly #destinations: readonly string[];
   readonly #failed: (thrown: unknown) => void;
   #saved = '[]';
   #writing: Promise<void> = Promise.resolve();
 
-  constructor(path: string, failed: (thrown: unknown) => void) {
+  constructor(path: string, destinations: readonly string[], failed: (thrown: unknown) => void) {
     this.#path = path;
+    this.#destinations = destinations;
     this.#failed = failed;
   }
 
   async load(): Promise<readonly Entry[]> {
     try {
-      const {entries} = fileSchema.parse(JSON.parse(await readFile(this.#path, 'utf8')));
-      this.#saved = fingerprint(entries);
-      return entries;
+      const {entries, destinations} = fileSchema.parse(JSON.parse(await readFile(this.#path, 'utf8')));
+      // The first save must store the current destinations, even if no entry has changed.
+      this.#saved = '';
+      return moveToChannels(entries, destinations, this.#destinations);
     } catch (thrown) {
       const isMissing = systemCode(thrown) === 'ENOENT';
       if (!isMissing) this.#failed(thrown);
@@ -44,7 +52,7 @@ export class OutboxFile {
       .then(async () => {
         // A later change makes this write unnecessary.
         if (current !== this.#saved) return;
-        await writeDurably(this.#path, JSON.stringify({format: 1, entries}));
+        await writeDurably(this.#path, JSON.stringify({format: 1, entries, destinations: this.#destinations}));
       })
       .catch(this.#failed);
     return this.#writing;

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {defaultSender} from '../../../src/portal/alerts/mail.ts';
+import {defaultSender, requiresTls} from '../../../src/portal/alerts/mail.ts';
 import {testChannels} from '../../../src/portal/alerts/test-alerts.ts';
 import {configOf} from '../../actions/support/cluster.ts';
 import {alert, deployed, sendThrough} from './support/deployed.ts';
@@ -12,7 +12,26 @@ describe('mail', () => {
   const to = ['a@site.test', 'b@site.test', 'c@site.test'];
   const replies = {'RCPT TO:<b@site.test>': '550 no such user', 'RCPT TO:<c@site.test>': '451 greylisted'};
 
-  it('is sent without TLS if a relay refuses STARTTLS', async () => {
+  it.each([
+    [{smtp_host: 'mail.example.org'}, true],
+    [{smtp_host: '127.0.0.1.example.org'}, true],
+    [{smtp_host: 'localhost'}, false],
+    [{smtp_host: 'mail.example.org', tls: 'optional'}, false],
+    [{smtp_host: 'localhost', tls: 'optional', user: 'u'}, true],
+  ])('to %o requires TLS: %s', (channel, isRequired) => {
+    expect(requiresTls({type: 'email', ...channel})).toBe(isRequired);
+  });
+
+  it.each([true, false])(
+    'is not sent in plain text if TLS is required (STARTTLS is offered: %s)',
+    async (offersTls) => {
+      const {smtp, commands} = await mailServer({offersTls});
+      await expect(sendThrough({...smtp, to, tls: 'required'})).rejects.toThrow(/454.*tls: optional/s);
+      expect(commands.at(-1)).toBe('STARTTLS');
+    },
+  );
+
+  it('is sent without TLS if a relay on this host refuses STARTTLS', async () => {
     const {smtp, mails} = await mailServer();
     await sendThrough({...smtp, to});
     expect(mails).toHaveLength(1);

@@ -3,7 +3,7 @@
 import {copyFileSync, readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import fc from 'fast-check';
-import {expect, it} from 'vitest';
+import {describe, expect, it} from 'vitest';
 import {heartbeat} from '../../../src/portal/alerts/heartbeat.ts';
 import {openNotifier} from '../../../src/portal/alerts/open-notifier.ts';
 import {OutboxFile} from '../../../src/portal/alerts/outbox-file.ts';
@@ -75,6 +75,42 @@ it.each(['en', 'ko'])('passes its outbox unchanged through the update that a pee
   expect(peer.alerting.offer().outbox.entries).toEqual(offer.outbox.entries);
 });
 
+describe('an alert that waits for a failing webhook', () => {
+  const webhooks = (origin: string, ...paths: string[]) => ({
+    channels: paths.map((path) => ({type: 'webhook', url: `${origin}/${path}`})),
+  });
+
+  /** The alert has arrived at /up, and waits for /down. */
+  async function waitingAlert() {
+    const server = await httpServer(({url}) => [url === '/down' && server.requests.length <= 2 ? 503 : 200, '']);
+    const directory = temporaryDirectory();
+    const {after, alerting} = await start(webhooks(server.origin, 'down', 'up'), directory);
+    for (const seconds of [60, 5]) after(seconds, [incident('server3', 0, 'warning')]);
+    const stored = () => {
+      after(0, [incident('server3', 0, 'warning')]);
+      const {entries} = JSON.parse(readFileSync(join(directory, 'outbox.json'), 'utf8'));
+      return entries.map(({delivered, retry}) => retry?.failures ?? `delivered ${delivered}`);
+    };
+    await expect.poll(stored, patiently).toEqual([1, 'delivered 1']);
+    return {origin: server.origin, directory, offer: alerting.offer()};
+  }
+
+  const waitingFor = ({alerting}: Awaited<ReturnType<typeof start>>) =>
+    alerting.offer().outbox.entries.flatMap(({channel, delivered}) => (delivered === 0 ? [channel] : []));
+
+  it.each([
+    ['follows its channel if the list is reordered', ['up', 'down'], [1]],
+    ['goes to the corrected URL', ['up', 'corrected'], [1]],
+    ['is dropped with its channel', ['up'], []],
+  ])('%s', async (_, paths, positions) => {
+    const {origin, directory, offer} = await waitingAlert();
+    const restarted = await start(webhooks(origin, ...paths), directory);
+    const peer = await start(webhooks(origin, ...paths), undefined, 'server2');
+    peer.alerting.hear('server1', offer);
+    expect([waitingFor(restarted), waitingFor(peer)]).toEqual([positions, positions]);
+  });
+});
+
 it('reports a truncated file and starts with an empty outbox', async () => {
   const whole = readFileSync(sample, 'utf8').trim();
   const path = join(temporaryDirectory(), 'outbox.json');
@@ -82,7 +118,7 @@ it('reports a truncated file and starts with an empty outbox', async () => {
     fc.asyncProperty(fc.nat(whole.length - 1), async (length) => {
       writeFileSync(path, whole.slice(0, length));
       const errors: unknown[] = [];
-      expect(await new OutboxFile(path, (thrown) => errors.push(thrown)).load()).toEqual([]);
+      expect(await new OutboxFile(path, [], (thrown) => errors.push(thrown)).load()).toEqual([]);
       expect(errors).toHaveLength(1);
     }),
     {seed: 6, numRuns: 25},

@@ -73,6 +73,7 @@ export async function simulate(scene: Scene): Promise<{arrived: Arrival[]; attem
       zoneOffsetMinutes: () => 0,
       isSilenced: () => during(second, ...(scene.silenced ?? [])),
       failed: () => undefined,
+      destinations: (config.alerts?.channels ?? []).map((_, index) => String(index)),
       stored: JSON.parse(disks.get(node) ?? '[]'),
       store: (entries) => void disks.set(node, JSON.stringify(entries)),
       send: async (channel, alert, recipients) => {
