@@ -97,7 +97,7 @@ function rebuiltControllers(snapshot: Snapshot, config: ClusterConfig): readonly
     .map((host) => finding('GlusterControllerRebuilt', host, {volume: volume_name}));
 }
 
-function finding<Code extends FindingCode>(
+export function finding<Code extends FindingCode>(
   code: Code,
   where: HostName | 'cluster',
   params: FindingParams<Code>,

@@ -13,6 +13,7 @@ import {issueHostCertificate} from '../issue-certificate.ts';
 import {packageStep} from '../package-step.ts';
 import {glusterCa} from '../secret-refs.ts';
 import {step} from '../step.ts';
+import {finding} from './deploy-refusals.ts';
 
 const glusterTlsDirectory = '/etc/hpcha-gluster';
 const caPath = `${glusterTlsDirectory}/authority.pem`;
@@ -27,16 +28,7 @@ export function tlsRefusals(snapshot: Snapshot, config: ClusterConfig): readonly
   const {tls} = config.storage.gluster;
   const volume = readingValue(snapshot.shared.glusterVolume)?.volume;
   if (tls === undefined || volume?.started !== true || tls === (volume.options['server.ssl'] === 'on')) return [];
-  return [
-    {
-      code: 'GlusterTlsNeedsStop',
-      level: 'critical',
-      where: 'cluster',
-      service: 'glusterfs',
-      params: {},
-      remedy: 'stop',
-    },
-  ];
+  return [{...finding('GlusterTlsNeedsStop', 'cluster', {}), remedy: 'stop'}];
 }
 
 /**
