@@ -4,6 +4,7 @@ import {posix} from 'node:path';
 import {programText} from '../../assets.ts';
 import {defaultMaxPrologSeconds} from '../../base/core/node-health.ts';
 import type {Step} from '../../base/core/plan.ts';
+import {redisPort} from '../../base/core/ports.ts';
 import {failuresToConfirm, type UserCheckName, userChecksDirectory} from '../../base/core/user-checks.ts';
 import {t} from '../../base/text/phrases.ts';
 import {controllersWith, slurmClusterName} from '../../engine/config/hosts.ts';
@@ -25,7 +26,6 @@ const mark = 'hpcha-user-checks';
 const unit = `${mark}.service`;
 /** Each test job uses up a job ID. Slurm needs up to 40 s to notice a node, so that check adds little to it. */
 const intervalSeconds: Readonly<Partial<Record<UserCheckName, number>>> = {job: 60, nodes: 10, completion: 60};
-const redisPort = 6379;
 const script = `${scriptsDirectory}/user-checks`;
 
 export function userChecks(config: ClusterConfig): PlanFragment {

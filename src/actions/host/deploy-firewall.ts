@@ -10,6 +10,7 @@ import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {writeStep} from '../file-steps.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';
+import {bootOrdering} from './boot-ordering.ts';
 import {firewalledTcpPorts, ntpPort, slurmPorts} from './service-ports.ts';
 
 const unit = 'hpcha-firewall.service';
@@ -56,7 +57,7 @@ export function firewallSteps(
       operation: {
         kind: 'file',
         path: `/etc/systemd/system/${unit}`,
-        content: render('prepare/firewall.service', {cloudInit}),
+        content: render('prepare/firewall.service', {ordering: bootOrdering(cloudInit)}),
         mode: '0644',
         ...owned,
       },

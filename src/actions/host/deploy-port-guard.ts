@@ -8,6 +8,7 @@ import type {Finding} from '../../base/core/finding.ts';
 import {memoizeByObject} from '../../base/core/memoize.ts';
 import type {Step} from '../../base/core/plan.ts';
 import {portGuardTable, portGuardUnit} from '../../base/core/port-guard.ts';
+import {glusterdPort} from '../../base/core/ports.ts';
 import type {Content} from '../../base/core/secret.ts';
 import type {HostName} from '../../base/core/service.ts';
 import {t} from '../../base/text/phrases.ts';
@@ -18,7 +19,8 @@ import {shellProgram, verifyCommand} from '../command-operations.ts';
 import {filesStep, type RootFile} from '../file-steps.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';
-import {brickPorts, glusterdPort, guardedServices, guardsGluster} from './service-ports.ts';
+import {bootOrdering} from './boot-ordering.ts';
+import {brickPorts, guardedServices, guardsGluster} from './service-ports.ts';
 
 const mark = 'hpcha-port-guard';
 const script = '/usr/local/lib/hpcha/port-guard';
@@ -75,7 +77,10 @@ export function stampSteps(
     filesStep(stage, on, t('install the port guard'), [
       file(script, render('prepare/port-guard.sh', {files: [stampRulesPath, guardRulesPath]}), '0755'),
       file(stampRulesPath, isController ? controllerStamp : nodeStamp),
-      file(`/etc/systemd/system/${portGuardUnit}`, render('prepare/port-guard.service', {script, cloudInit})),
+      file(
+        `/etc/systemd/system/${portGuardUnit}`,
+        render('prepare/port-guard.service', {script, ordering: bootOrdering(cloudInit)}),
+      ),
     ]),
     step({
       stage,
@@ -116,7 +121,7 @@ function reloadStep(stage: string, on: HostName, title: Step['title'], table: st
 export function proveStampSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
   const [controller] = controllersWith(config, 'glusterfs');
   if (controller === undefined || !guardsGluster(config)) return [];
-  const operation = verifyCommand(shellProgram('host/passes-guard', glusterName(controller), glusterdPort));
+  const operation = verifyCommand(shellProgram('host/passes-guard', glusterName(controller), `${glusterdPort}`));
   return [step({stage, on, title: t('check that the port guard admits this host'), operation})];
 }
 

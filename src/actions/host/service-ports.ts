@@ -1,6 +1,7 @@
 // The ports of the cluster's services, with the hosts and the accounts that may connect to them.
 
 import {recoveryPeerPort} from '../../base/core/galera-recovery.ts';
+import {glusterdPort, mariadbPort, redisPort, redisSecondPort, sentinelPort} from '../../base/core/ports.ts';
 import {leasePorts} from '../../base/core/slurm-lease.ts';
 import {webServices} from '../../base/core/web/services.ts';
 import {controllersWith} from '../../engine/config/hosts.ts';
@@ -15,7 +16,6 @@ export type PortSource = (typeof portSources)[number];
 
 export const slurmPorts = '6817-6819';
 export const ntpPort = '123';
-export const glusterdPort = '24007';
 /** GlusterFS gives a brick any port in this range. Linux also takes the ports of srun and MPI from it. */
 export const brickPorts = '49152-60999';
 
@@ -29,7 +29,7 @@ export const firewalledTcpPorts: Readonly<Record<PortSource, readonly string[]>>
     recoveryPeerPort,
     witnessPort,
   ].map(String),
-  trusted: ['3306', '6379-6380', '26379'],
+  trusted: [`${mariadbPort}`, `${redisPort}-${redisSecondPort}`, `${sentinelPort}`],
   cluster: [slurmPorts],
 };
 
@@ -49,7 +49,7 @@ export function guardsGluster(config: ClusterConfig): boolean {
 export function guardedServices(config: ClusterConfig): readonly GuardedService[] {
   const runs = (service: 'mariadb' | 'redis' | 'web'): boolean => controllersWith(config, service).length > 0;
   const hasArbitrator = config.nodes.controllers.some(({services}) => !services.mariadb);
-  const glusterd: GuardedService = {ports: [glusterdPort], source: 'cluster', accounts: []};
+  const glusterd: GuardedService = {ports: [`${glusterdPort}`], source: 'cluster', accounts: []};
   // The package's unit runs garbd as nobody.
   const galera: GuardedService = {
     ports: ['4444', '4567-4568'],

@@ -1,5 +1,7 @@
 // Ports, units and paths of the Redis instances and the sentinel on a controller.
 
+import {redisPort, redisSecondPort} from '../../base/core/ports.ts';
+
 /** One redis-server on a controller. Its restart marker (`mark`) is the base name of its unit. */
 export type Instance = {
   readonly port: number;
@@ -14,7 +16,7 @@ export type Instance = {
 };
 
 export const firstInstance: Instance = {
-  port: 6379,
+  port: redisPort,
   unit: 'redis-server.service',
   mark: 'redis-server',
   file: '/etc/redis/redis-6379.conf',
@@ -25,7 +27,7 @@ export const firstInstance: Instance = {
 };
 
 export const secondInstance: Instance = {
-  port: 6380,
+  port: redisSecondPort,
   unit: 'redis-server@6380.service',
   mark: 'redis-server@6380',
   file: '/etc/redis/redis-6380.conf',

@@ -4,6 +4,7 @@ import {spawn} from 'node:child_process';
 import {once} from 'node:events';
 import {mkdir, readFile, statfs, writeFile} from 'node:fs/promises';
 import {connect} from 'node:net';
+import {glusterdPort} from '../../base/core/ports.ts';
 import {retry} from '../../base/system/retry.ts';
 import {runProcess} from '../../base/system/run-process.ts';
 import type {Brick} from './replica-set.ts';
@@ -11,7 +12,6 @@ import type {Copy} from './walk.ts';
 
 export type View = Copy & {close(): Promise<void>};
 
-const glusterdPort = 24007;
 const connectMs = 2_000;
 const mountMs = 20_000;
 

@@ -1,6 +1,7 @@
 // The MariaDB and Redis clients of one host. Reads and changes use separate persistent connections.
 
 import {HpchaError, isHpchaError} from '../../base/core/error.ts';
+import {mariadbPort} from '../../base/core/ports.ts';
 import {generatedSecretPath, Secret, type SecretValues} from '../../base/core/secret.ts';
 import {t} from '../../base/text/phrases.ts';
 import {channelGraceMs, toOutput, withDeadline, withEnvironment} from './command.ts';
@@ -11,7 +12,7 @@ import type {Reads} from './read-commands.ts';
 import {RedisClient} from './redis.ts';
 import {assertReadOnlyRedis} from './redis-guard.ts';
 import type {RootAccess} from './root-rights.ts';
-import {mariadbPort, mariadbSocket, SqlClient, type SqlLogin} from './sql.ts';
+import {mariadbSocket, SqlClient, type SqlLogin} from './sql.ts';
 import {assertReadOnlySql} from './sql-guard.ts';
 import {parseSqlXml} from './sql-xml.ts';
 

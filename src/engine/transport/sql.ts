@@ -14,7 +14,6 @@ import type {OpenedClient} from './warm-connection.ts';
 import {WarmConnection} from './warm-connection.ts';
 
 export const mariadbSocket = '/run/mysqld/mysqld.sock';
-export const mariadbPort = 3306;
 const loginMs = 4000;
 
 type Driver = Pick<typeof import('./sql-driver.ts'), 'createConnection'>;

@@ -1,4 +1,4 @@
-// The units, ports and read-only queries of Redis and its sentinels.
+// The units and read-only queries of Redis and its sentinels.
 
 import type {ReadCommand} from '../../base/core/read-command.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
@@ -40,10 +40,6 @@ export function sentinelQuery(word: 'MASTER' | 'SENTINELS' | 'REPLICAS' | 'CKQUO
 export const redisServerUnit = 'redis-server.service';
 export const redisSentinelUnit = 'redis-sentinel.service';
 export const redisSecondUnit = 'redis-server@6380.service';
-
-export const redisPort = 6379;
-export const redisSecondPort = 6380;
-export const sentinelPort = 26379;
 
 export function redisUnits(config: ClusterConfig): readonly [string, ...string[]] {
   return [redisServerUnit, config.redis.mode === 'cluster' ? redisSecondUnit : redisSentinelUnit];

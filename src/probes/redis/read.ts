@@ -4,6 +4,7 @@ import {HpchaError, toHpchaError} from '../../base/core/error.ts';
 import type {UnitFacts} from '../../base/core/facts/host.ts';
 import type {RedisFacts, RedisInstanceFacts, SentinelFacts} from '../../base/core/facts/redis.ts';
 import type {Text} from '../../base/core/message.ts';
+import {redisPort, redisSecondPort, sentinelPort} from '../../base/core/ports.ts';
 import {isRunning} from '../../base/core/service.ts';
 import {t} from '../../base/text/phrases.ts';
 import type {Info} from '../../engine/cluster/redis.ts';
@@ -17,8 +18,6 @@ import {
   redisClusterInfoQuery,
   redisClusterNodesQuery,
   redisInfoQuery,
-  redisPort,
-  redisSecondPort,
   redisSecondUnit,
   redisSentinelUnit,
   redisServerUnit,
@@ -27,7 +26,6 @@ import {
   redisUnits,
   redisUnitsCommand,
   sentinelInfoQuery,
-  sentinelPort,
   sentinelQuery,
 } from './commands.ts';
 import {parseClusterNodes, parseInfo, parsePairs, parseSentinelPeers} from './parse.ts';

@@ -4,10 +4,11 @@
 import {mkdir, open} from 'node:fs/promises';
 import {dirname, join} from 'node:path';
 import {HpchaError} from '../../../base/core/error.ts';
+import {mariadbPort} from '../../../base/core/ports.ts';
 import {Secret} from '../../../base/core/secret.ts';
 import {runProcess} from '../../../base/system/run-process.ts';
 import {RedisClient} from '../../transport/redis.ts';
-import {mariadbPort, mariadbSocket, SqlClient} from '../../transport/sql.ts';
+import {mariadbSocket, SqlClient} from '../../transport/sql.ts';
 import {AttemptLog} from './attempt-log.ts';
 import {fileArgv, insertSql, jobArgv, streamShortName} from './canary-data.ts';
 import {runVipCanary, runWebCanary} from './network-canaries.ts';

@@ -1,6 +1,7 @@
 // Decides which commands and queries the look helper may run.
 
 import {HpchaError} from '../../../base/core/error.ts';
+import {redisPort, redisSecondPort, sentinelPort} from '../../../base/core/ports.ts';
 import type {ReadCommand} from '../../../base/core/read-command.ts';
 import {slurmClusterName} from '../../../engine/config/hosts.ts';
 import type {ClusterConfig} from '../../../engine/config/schema.ts';
@@ -13,12 +14,9 @@ import {
   redisClusterInfoQuery,
   redisClusterNodesQuery,
   redisInfoQuery,
-  redisPort,
-  redisSecondPort,
   redisSettingQuery,
   redisSettings,
   sentinelInfoQuery,
-  sentinelPort,
   sentinelQuery,
 } from '../../../probes/redis/commands.ts';
 import {slurmConfCommand} from '../../../probes/slurm/commands.ts';
