@@ -6,10 +6,10 @@ import {t} from '../../base/text/phrases.ts';
 import {replicationAddress} from '../../engine/config/networks.ts';
 import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {writeStep} from '../file-steps.ts';
-import {render} from '../render.ts';
+import {render, renderPlain} from '../render.ts';
 import {check, step} from '../step.ts';
 import {scriptsDirectory, systemdDirectory} from '../web/paths.ts';
-import {healthChecksOf, scriptDirectory} from './settings.ts';
+import {healthChecksOf, scriptDirectory, vrrpPeers} from './settings.ts';
 
 /** No other managed service uses this port. */
 export const witnessPort = 7979;
@@ -29,6 +29,11 @@ export function peerWitnessAddresses(config: ClusterConfig, own: ControllerConfi
   return config.nodes.controllers.filter(({hostname}) => hostname !== own.hostname).map(witnessAddresses);
 }
 
+/** The shell function with which a VIP owner, and a controller that relays for it, query this socket. */
+export function askOwnersFunction(): string {
+  return renderPlain('keepalived/owners.sh', {port: witnessPort});
+}
+
 /** Every controller has the socket, because one without keepalived is a member too, and counts for the majority. */
 export function witnessSteps(
   stage: string,
@@ -39,7 +44,17 @@ export function witnessSteps(
   const on = controller.hostname;
   const scripts = controller.services.keepalived ? scriptDirectory(snapshot, on) : scriptsDirectory;
   const checks = healthChecksOf(config, controller);
-  const data = {addresses: witnessAddresses(controller), port: witnessPort, scripts, checks, membersFile};
+  const data = {
+    addresses: witnessAddresses(controller),
+    address: controller.ip_address,
+    peers: vrrpPeers(config, on).map(({ip_address}) => ip_address),
+    askOwners: askOwnersFunction(),
+    vip: config.network.vip,
+    port: witnessPort,
+    scripts,
+    checks,
+    membersFile,
+  };
   const after = [check('unit-active', {unit: socket})];
   return [
     writeStep(stage, on, `${scripts}/witness`, render('keepalived/witness.sh', data), [], '0755'),

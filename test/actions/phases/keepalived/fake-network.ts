@@ -41,16 +41,23 @@ export function fakeController({hosts = [], witnesses = {}}: Network, controller
   const config = configOf(controllers);
   const {steps} = partOf(keepalivedPhase.plan(bareSnapshot(config), config));
   const underRoot = (text: string): string =>
-    text.replaceAll(/\/(run|var\/lib)\/hpcha/g, `${root}$&`).replaceAll('/dev/tcp', `${root}/tcp`);
-  const run = (...args: readonly string[]) =>
-    spawnSync('/bin/bash', args.map(underRoot), {env: {PATH: `${root}/bin:/usr/bin:/bin`}, encoding: 'utf8'});
+    text
+      .replaceAll(/\/(run|var\/lib)\/hpcha/g, `${root}$&`)
+      .replaceAll('/dev/tcp', `${root}/tcp`)
+      // A busy machine must not make a fake peer time out.
+      .replaceAll(/timeout [01]\.3 /g, 'timeout 60 ');
+  const bash = (args: readonly string[], input = '') =>
+    spawnSync('/bin/bash', args.map(underRoot), {env: {PATH: `${root}/bin:/usr/bin:/bin`}, encoding: 'utf8', input});
+  const run = (...args: readonly string[]) => bash(args);
+  const installed = (name: string): string => fileOn(steps, 'server1', `/usr/local/lib/hpcha/${name}`);
   return {
     root,
     write,
     program,
     run,
     read: (path: string): string => readFileSync(join(root, path), 'utf8'),
-    script: (name: string, ...args: readonly string[]) =>
-      run('-c', fileOn(steps, 'server1', `/usr/local/lib/hpcha/${name}`), name, ...args),
+    script: (name: string, ...args: readonly string[]) => run('-c', installed(name), name, ...args),
+    /** Returns what the script responds to a request on its socket. */
+    ask: (name: string, request: string): string => bash(['-c', installed(name)], request).stdout,
   };
 }
