@@ -23,7 +23,7 @@ const unfinished = (secret: string) => withRunningUnits(servingCluster({underWay
 it.each([
   ['database', 'mariadb-accept slurmdbd slurmdbd-restart web galera-recovery mariadb-retire store'],
   ['redis', 'redis-accept redis-replicate redis-clients sentinels redis-retire'],
-  ['monitor', 'mariadb-accept redis-accept monitor mariadb-retire redis-retire store'],
+  ['monitor', 'mariadb-accept redis-accept monitor monitor-sentinels mariadb-retire redis-retire store'],
   ['munge', 'munge-stage partitions-record partitions-pause munge-switch munge-wait partitions-reopen store'],
   ['slurm-ca', 'slurm-ca-trust slurm-ca-issue slurm-ca-retire slurm-ca store'],
 ])('%s: the old value is removed only after every user has the new one', (secret, stages) => {

@@ -15,6 +15,7 @@ import {redisPresences} from './deploy-decide.ts';
 import {instanceFileSteps} from './deploy-files.ts';
 import {instanceSettingSteps, restartStep} from './deploy-settings.ts';
 import {firstInstance, type Instance, secondInstance} from './instances.ts';
+import {monitorUserStep} from './monitor-user.ts';
 
 const instances: readonly Instance[] = [firstInstance, secondInstance];
 
@@ -80,9 +81,10 @@ function installSteps(config: ClusterConfig, controller: ControllerConfig, contr
 }
 
 function settingSteps(config: ClusterConfig, controller: ControllerConfig, controllers: number): readonly Step[] {
-  return instances.flatMap((instance) =>
-    instanceSettingSteps('redis-settings', config, controller, instance, controllers),
-  );
+  return instances.flatMap((instance) => [
+    ...instanceSettingSteps('redis-settings', config, controller, instance, controllers),
+    monitorUserStep('redis-settings', controller.hostname, instance.port),
+  ]);
 }
 
 function restartSteps({hostname}: ControllerConfig, controllers: number): readonly Step[] {

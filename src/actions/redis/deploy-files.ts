@@ -9,6 +9,7 @@ import {render} from '../render.ts';
 import {monitorPassword, redisPassword} from '../secret-refs.ts';
 import {check, step} from '../step.ts';
 import {firstInstance, type Instance, sentinelFile, sentinelMark, sentinelUnit} from './instances.ts';
+import {serverMonitorRules} from './monitor-user.ts';
 import {instanceSettings, sentinelQuorum, sentinelSettings} from './settings.ts';
 
 /** `replicaOf` is the address of the initial master. It is empty for the master itself, and in Cluster mode. */
@@ -32,6 +33,7 @@ export function instanceFileSteps(
     address: replicationAddress(controller),
     password: redisPassword(config),
     monitorHash: monitorPassword('sha256'),
+    monitorRules: serverMonitorRules,
     settings: instanceSettings(config, topology.controllers),
   });
   const owned = {owner: 'redis', group: 'redis'};

@@ -4,6 +4,7 @@
 import type {Check} from '../../base/core/check.ts';
 import type {Finding} from '../../base/core/finding.ts';
 import type {Stage, Step} from '../../base/core/plan.ts';
+import {sentinelPort} from '../../base/core/ports.ts';
 import type {HostName} from '../../base/core/service.ts';
 import type {Snapshot} from '../../base/core/snapshot.ts';
 import {t} from '../../base/text/phrases.ts';
@@ -15,6 +16,7 @@ import {check, step} from '../step.ts';
 import {instanceFileSteps, sentinelFileSteps} from './deploy-files.ts';
 import {instanceSettingSteps, restartStep, sentinelSettingSteps} from './deploy-settings.ts';
 import {firstInstance, sentinelMark, sentinelUnit} from './instances.ts';
+import {monitorUserStep} from './monitor-user.ts';
 
 export const sentinelStages: readonly Stage[] = [
   {id: 'redis-files', title: t('Redis: packages and configuration'), mode: 'parallel'},
@@ -40,6 +42,10 @@ export function sentinelSteps(snapshot: Snapshot, config: ClusterConfig, master:
     ...controllers.flatMap((controller) => [
       ...instanceSettingSteps('redis-settings', config, controller, firstInstance, controllers.length),
       ...sentinelSettingSteps('redis-settings', config, controller, controllers.length),
+      monitorUserStep('redis-settings', controller.hostname, firstInstance.port),
+      ...(allHostsSupport(snapshot, [controller.hostname], 'sentinelUsers')
+        ? [monitorUserStep('redis-settings', controller.hostname, sentinelPort)]
+        : []),
     ]),
     ...restartOrder.flatMap(({hostname}) => restartSteps(config, hostname, controllers.length)),
   ];

@@ -35,6 +35,8 @@ const capabilities = {
    * (Redis 6.2, sentinel.c).
    */
   sentinelPassword: {program: 'redis', from: '6.2'},
+  /** Sentinels have ACL users (Redis 6.2, sentinel.c). */
+  sentinelUsers: {program: 'redis', from: '6.2'},
   /** `CLUSTER ADDSLOTSRANGE` (Redis 7.0). */
   slotRanges: {program: 'redis', from: '7.0'},
   /** `AccountingStoreFlags=job_script` (Slurm, release notes of 21.08). */

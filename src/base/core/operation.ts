@@ -4,7 +4,7 @@
 import type {Argv} from './argv.ts';
 import type {DrillSpec} from './drill/drill.ts';
 import type {PowerState} from './power.ts';
-import type {Content} from './secret.ts';
+import type {Content, SecretRef} from './secret.ts';
 
 /**
  * The name of a restart marker. Before an operation with markers changes anything, it creates the durable file
@@ -165,9 +165,9 @@ export type RedisOperation = {
 /**
  * One argument of a Redis command. `nodeIdOf` is the `address:port` of a cluster node. Redis generates node IDs, so the
  * ID is read from this instance's CLUSTER NODES when the command is sent. Nodes flagged fail, noaddr or handshake are
- * ignored.
+ * ignored. `prefix` comes before a secret in the same argument.
  */
-export type RedisArgument = string | {readonly secret: string} | {readonly nodeIdOf: string};
+export type RedisArgument = string | (SecretRef & {readonly prefix?: string}) | {readonly nodeIdOf: string};
 
 /** The result of the `unless` command that makes an `exec` unnecessary. */
 export type Expectation =

@@ -19,7 +19,7 @@ import {parseSqlXml} from './sql-xml.ts';
 /** The default timeout for one query or command. */
 export const queryMs = 5000;
 
-/** The read-only account that a non-root login uses. Phase 2 creates it and stores its password in a root-only file. */
+/** The read-only account that a non-root login uses. MariaDB and Redis have it, and its password is in a root-only file. */
 const monitorUser = 'hpcha_monitor';
 const monitorSecretFile = generatedSecretPath('generated.monitor');
 
@@ -28,6 +28,7 @@ type RedisArgs = readonly [string, ...string[]];
 export class HostServices {
   readonly #link: Link;
   readonly #rights: RootAccess;
+  readonly #reads: Reads;
   readonly #secrets: SecretValues;
   readonly #readingSql: SqlClient;
   readonly #changingSql: SqlClient;
@@ -36,6 +37,7 @@ export class HostServices {
   constructor(link: Link, rights: RootAccess, reads: Reads, secrets: SecretValues) {
     this.#link = link;
     this.#rights = rights;
+    this.#reads = reads;
     this.#secrets = secrets;
     // The server itself refuses changes in such a session. SET works in every Galera state, unlike SELECT.
     const prepare = ['SET SESSION TRANSACTION READ ONLY'];
@@ -105,7 +107,9 @@ export class HostServices {
     const key = `${use} ${port}`;
     const known = this.#redis.get(key);
     if (known !== undefined) return known;
-    const client = new RedisClient(this.#link, port, this.#secrets.get('redis.password'));
+    // The file of a read-only account lacks the real password, which would permit writes.
+    const fallback = use === 'read' && !this.#isRootLogin() ? monitorAccount(this.#reads) : undefined;
+    const client = new RedisClient(this.#link, port, this.#secrets.get('redis.password'), fallback);
     this.#redis.set(key, client);
     return client;
   }
@@ -163,19 +167,20 @@ const rootLogin: Omit<SqlLogin, 'prepare'> = {
 };
 
 function monitorLogin(reads: Reads): Omit<SqlLogin, 'prepare'> {
-  return {
-    target: {kind: 'tcp', port: mariadbPort},
-    account: async (signal) => {
-      const command = {
-        name: 'monitor-secret',
-        argv: ['cat', monitorSecretFile],
-        privileged: true,
-        timeoutMs: queryMs,
-      } as const;
-      const {stdout} = await reads.one(command, signal);
-      return {user: monitorUser, password: new Secret(stdout.trim())};
-    },
-  };
+  return {target: {kind: 'tcp', port: mariadbPort}, account: monitorAccount(reads)};
+}
+
+function monitorAccount(reads: Reads): (signal: AbortSignal) => Promise<{user: string; password: Secret}> {
+  const command = {
+    name: 'monitor-secret',
+    argv: ['cat', monitorSecretFile],
+    privileged: true,
+    timeoutMs: queryMs,
+  } as const;
+  return async (signal) => ({
+    user: monitorUser,
+    password: new Secret((await reads.one(command, signal)).stdout.trim()),
+  });
 }
 
 /** Masks known secrets in an error message. The server quotes any statement that it cannot parse. */

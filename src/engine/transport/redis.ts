@@ -28,16 +28,22 @@ function isRepeatable([name, subcommand = '']: Command): boolean {
 
 type Driver = Pick<typeof import('./redis-driver.ts'), 'AbstractConnector' | 'Redis'>;
 
+type RedisAccount = {readonly user: string; readonly password: Secret};
+type FallbackAccount = (signal: AbortSignal) => Promise<RedisAccount>;
+
 export class RedisClient {
   readonly #link: Link;
   readonly #port: number;
   readonly #password: Secret | undefined;
+  readonly #fallback: FallbackAccount | undefined;
   readonly #warm: WarmConnection<Redis>;
 
-  constructor(link: Link, port: number, password: Secret | undefined) {
+  /** `fallback` provides the account to use if the server rejects the password. */
+  constructor(link: Link, port: number, password: Secret | undefined, fallback?: FallbackAccount) {
     this.#link = link;
     this.#port = port;
     this.#password = password;
+    this.#fallback = fallback;
     this.#warm = new WarmConnection(link.host, this.#name(), (signal) => this.#open(signal));
   }
 
@@ -84,7 +90,7 @@ export class RedisClient {
     const onTimeout = (): HpchaError =>
       timeoutError(this.#link.host, t('logging in to {name}', {name: this.#name()}), loginMs);
     try {
-      await waitFor({signal, timeoutMs: loginMs, where: this.#link.host, onTimeout}, this.#login(redis));
+      await waitFor({signal, timeoutMs: loginMs, where: this.#link.host, onTimeout}, this.#login(redis, signal));
       return {client: redis, stream, dispose};
     } catch (error) {
       dispose();
@@ -95,14 +101,26 @@ export class RedisClient {
   /**
    * We send AUTH ourselves, because ioredis would print a warning to the terminal if the server has no password yet.
    */
-  async #login(redis: Redis): Promise<void> {
+  async #login(redis: Redis, signal: AbortSignal): Promise<void> {
     try {
       await redis.connect();
       if (this.#password !== undefined) await redis.call('AUTH', this.#password.reveal());
     } catch (error) {
       if (/without any password configured|but no password is set/i.test(messageOf(error))) return;
+      if (/^(WRONGPASS|ERR invalid password)/.test(messageOf(error)) && (await this.#logsInAsFallback(redis, signal)))
+        return;
       throw this.#failure(error);
     }
+  }
+
+  /** If this fails too, the caller reports the rejected password, which is what an operator can correct. */
+  async #logsInAsFallback(redis: Redis, signal: AbortSignal): Promise<boolean> {
+    if (this.#fallback === undefined) return false;
+    const login = this.#fallback(signal).then(({user, password}) => redis.call('AUTH', user, password.reveal()));
+    return login.then(
+      () => true,
+      () => false,
+    );
   }
 
   #failure(error: unknown): HpchaError {

@@ -141,7 +141,12 @@ async function readInstance(
   ]);
   return 'error' in info
     ? {...unresponsive, error: info.error}
-    : {...unresponsive, info: info.value, config, error: null};
+    : {...unresponsive, info: info.value, config: config ?? settingsShownBy(info.value), error: null};
+}
+
+/** The monitoring user may not read the settings. INFO counts the good replicas only if at least one is required. */
+function settingsShownBy(info: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
+  return {'min-replicas-to-write': info['min_slaves_good_slaves'] === undefined ? '0' : '1'};
 }
 
 async function readClusterInstance(

@@ -110,12 +110,28 @@ test('data is never converted from one mode to the other', () => {
   expect(refusedCodes(redisPhase.plan(snapshot, clustered))).toEqual(['RedisModeDiffers@server1']);
 });
 
+test('every server and sentinel gets a monitoring user that can neither write nor read the settings', () => {
+  const users = (each: typeof config) =>
+    partOf(redisPhase.plan(bareSnapshot(each), each)).steps.flatMap(({on, operation}) =>
+      on === 'server1' && operation.kind === 'redis' && operation.commands[0][0] === 'ACL' ? [operation] : [],
+    );
+  expect([config, clustered].map((each) => users(each).map(({port}) => port))).toEqual([
+    [6379, 26379],
+    [6379, 6380],
+  ]);
+  const allowed = /^\+(ping|info|role|cluster\|(info|nodes|myid)|sentinel\|(master|sentinels|replicas|ckquorum))$/;
+  for (const {commands} of users(config)) {
+    const rules = commands[0].slice(commands[0].indexOf('-@all'));
+    expect(rules.filter((rule) => !allowed.test(rule))).toEqual(['-@all']);
+  }
+});
+
 test('no plan holds a command that flushes or resets', () => {
   for (const each of [config, clustered]) {
     const commands = partOf(redisPhase.plan(bareSnapshot(each), each)).steps.flatMap(({operation}) =>
       operation.kind === 'redis' ? operation.commands.map((command) => command.join(' ')) : [],
     );
-    expect(commands.filter((command) => /FLUSH|RESET|DEL /i.test(command))).toEqual([]);
+    expect(commands.filter((command) => /FLUSH(?!CONFIG)|RESET(?!PASS)|DEL /i.test(command))).toEqual([]);
   }
 });
 

@@ -25,7 +25,8 @@ beforeAll(async () => {
     await sh(host, `install -m 600 -o ${account} /root/.ssh/authorized_keys ~${account}/.ssh/authorized_keys`);
     await sh(host, `echo ${encoded} | base64 -d > /etc/sudoers.d/${account} && chmod 440 /etc/sudoers.d/${account}`);
   }
-  writeFileSync(config, readFileSync(world.config, 'utf8').replace(/^ {2}user: root$/m, `  user: ${account}`));
+  const text = readFileSync(world.config, 'utf8').replace(/^ {2}user: root$/m, `  user: ${account}`);
+  writeFileSync(config, text.replaceAll(/\$\{\w+_PASSWORD\}/g, 'not-needed-for-monitoring'));
   chmodSync(config, 0o600);
 }, 1_200_000);
 

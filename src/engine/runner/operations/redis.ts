@@ -41,7 +41,7 @@ async function resolveArgument(
   signal: AbortSignal,
 ): Promise<string> {
   if (typeof argument === 'string') return argument;
-  if ('secret' in argument) return revealContent([argument], context.secrets);
+  if ('secret' in argument) return revealContent([argument.prefix ?? '', argument], context.secrets);
   const reply = replyText(await context.inspector.redis(port, ['CLUSTER', 'NODES'], signal));
   const id = nodeId(reply, argument.nodeIdOf);
   if (id !== null) return id;
