@@ -159,6 +159,7 @@ const rooms: Readonly<Record<string, Room>> = {
   },
   system: {rooms: ['core'], types: ['text'], packages: ['execa']},
   bricks: {rooms: ['core', 'cluster'], packages: ['zod']},
+  backup: {rooms: ['core'], packages: []},
   peer: {rooms: ['core', 'text', 'config', 'transport', 'portal'], packages: ['zod']},
   'galera-comparison': {
     rooms: ['core', 'text', 'config', 'transport', 'cluster', 'probes', 'peer', 'galera-recovery'],
@@ -278,7 +279,7 @@ function resolved(
 /** The catalogue of findings imports these directories, or what it imports does. */
 const belowCatalogue = ['config', 'transport', 'cluster', 'probes', 'actions', 'doctor'];
 
-const onControllers = ['portal', 'bricks', 'peer', 'galera-comparison', 'galera-recovery'];
+const onControllers = ['portal', 'backup', 'bricks', 'peer', 'galera-comparison', 'galera-recovery'];
 
 function complaint(room: string, rule: Room, one: Import): string | undefined {
   const target = resolved(one);
