@@ -2,26 +2,27 @@
 
 import type {FastifyReply, FastifyRequest} from 'fastify';
 import * as z from 'zod';
+import {viewableTypeOf} from '../../base/core/web/file-types.ts';
 import type {WebApp, WebContext} from '../app/web-app.ts';
 import type {AsHelper} from '../helpers/user/as-client.ts';
 
 /**
- * An `attachment` header with an ASCII name for old clients and the exact name in UTF-8 (RFC 6266, RFC 8187). Quotes,
+ * A Content-Disposition header with an ASCII name for old clients and the exact name in UTF-8 (RFC 6266, RFC 8187). Quotes,
  * backslashes, control and non-ASCII characters are replaced in the ASCII name, so that no file name can end the header
  * or change how the browser treats the file.
  */
-function contentDisposition(name: string): string {
+export function contentDisposition(name: string, kind: 'attachment' | 'inline' = 'attachment'): string {
   const plain = name.replace(/[^\x20-\x7e]|["\\%;]/gu, '_');
   const exact = encodeURIComponent(name.toWellFormed()).replace(
     /['()*]/g,
     (letter) => `%${letter.charCodeAt(0).toString(16).toUpperCase()}`,
   );
-  return `attachment; filename="${plain}"; filename*=UTF-8''${exact}`;
+  return `${kind}; filename="${plain}"; filename*=UTF-8''${exact}`;
 }
 
 const querystring = z.object({path: z.string().min(1).max(8192)});
 
-const responseSchema = z.object({
+export const readResponseSchema = z.object({
   answer: z.discriminatedUnion('status', [
     z.object({status: z.literal(200), from: z.literal(0), length: z.number()}),
     z.object({status: z.literal(206), from: z.number(), length: z.number()}),
@@ -33,12 +34,25 @@ const responseSchema = z.object({
   tag: z.string(),
   modifiedAt: z.string(),
 });
-type ReadResponse = z.output<typeof responseSchema>;
+type ReadResponse = z.output<typeof readResponseSchema>;
 
 export function addContentRoutes(app: WebApp, context: WebContext, ask: AsHelper): void {
   const onRequest = context.gate.requireUnixAccount;
   const tags = ['files'];
   addReadable(app, context, ask);
+  app.get(
+    '/checksums',
+    {
+      onRequest,
+      schema: {
+        summary: 'The SHA-256 of each 16 MiB of a file, in base64; null if the file does not have this size',
+        tags,
+        querystring: querystring.extend({size: z.coerce.number().int().min(0)}),
+      },
+    },
+    async (request, reply) =>
+      ask.client.ask(ask.read(request, reply), {kind: 'checksums', ...request.query}, z.array(z.string()).nullable()),
+  );
   app.get(
     '/content',
     {
@@ -46,9 +60,9 @@ export function addContentRoutes(app: WebApp, context: WebContext, ask: AsHelper
       // Fastify's automatic HEAD route would read the whole file and discard it.
       exposeHeadRoute: false,
       schema: {
-        summary: 'Download; Range, If-Range and If-None-Match are supported',
+        summary: 'Download; Range, If-Range and If-None-Match are supported; `view` displays an image or a PDF',
         tags,
-        querystring,
+        querystring: querystring.extend({view: z.literal('true').optional()}),
         response: {
           200: {description: 'the file', type: 'string', format: 'binary'},
           206: {description: 'a part of it', type: 'string', format: 'binary'},
@@ -59,8 +73,9 @@ export function addContentRoutes(app: WebApp, context: WebContext, ask: AsHelper
     },
     async (request, reply) => {
       const requested = {kind: 'read', path: request.query.path, ...rangeHeaders(request)} as const;
-      const {value, body} = await ask.client.receive(ask.read(request, reply), requested, responseSchema);
+      const {value, body} = await ask.client.receive(ask.read(request, reply), requested, readResponseSchema);
       describe(reply, value);
+      if (request.query.view !== undefined) allowViewing(reply, value.name);
       return reply.send(body ?? undefined);
     },
   );
@@ -70,7 +85,7 @@ export function addContentRoutes(app: WebApp, context: WebContext, ask: AsHelper
     async (request, reply) => {
       const nothing = {range: null, ifRange: null, ifNoneMatch: null};
       const requested = {kind: 'read', path: request.query.path, ...nothing} as const;
-      const {value, body} = await ask.client.receive(ask.read(request, reply), requested, responseSchema);
+      const {value, body} = await ask.client.receive(ask.read(request, reply), requested, readResponseSchema);
       body?.destroy();
       describe(reply, value);
       return reply.send();
@@ -93,7 +108,7 @@ function addReadable(app: WebApp, context: WebContext, ask: AsHelper): void {
     },
     async (request, reply) => {
       const requested = {kind: 'read', path: request.query.path, range: null, ifRange: null, ifNoneMatch: '*'} as const;
-      const {size} = await ask.client.ask(ask.read(request, reply), requested, responseSchema);
+      const {size} = await ask.client.ask(ask.read(request, reply), requested, readResponseSchema);
       return {size};
     },
   );
@@ -134,4 +149,19 @@ function describe(reply: FastifyReply, {answer: response, name, size, tag, modif
   if (response.status === 206) {
     void reply.header('content-range', `bytes ${response.from}-${response.from + response.length - 1}/${size}`);
   }
+}
+
+/**
+ * An image stays an attachment, which an `img` element ignores, so an SVG file never opens as a page. A PDF is displayed
+ * by the browser's own viewer, which has another origin.
+ */
+function allowViewing(reply: FastifyReply, name: string): void {
+  const type = viewableTypeOf(name);
+  if (type === undefined) return;
+  void reply.header('content-type', type);
+  if (type !== 'application/pdf') return;
+  void reply.headers({
+    'content-disposition': contentDisposition(name, 'inline'),
+    'content-security-policy': "script-src 'none'; base-uri 'none'; form-action 'none'; frame-ancestors 'self'",
+  });
 }

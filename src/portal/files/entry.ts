@@ -36,12 +36,16 @@ export const entrySchema = z.object({
 });
 export type Entry = z.output<typeof entrySchema>;
 
+export function kindOf(facts: BigIntStats): Entry['kind'] {
+  return facts.isFile() ? 'file' : facts.isDirectory() ? 'folder' : facts.isSymbolicLink() ? 'link' : 'other';
+}
+
 /** Builds an entry from the result of stat. `name` and `path` are spelled as on disk. */
 export function entryOf(
   facts: BigIntStats,
   given: Pick<Entry, 'name' | 'path' | 'target' | 'leadsTo' | 'addressable'>,
 ): Entry {
-  const kind = facts.isFile() ? 'file' : facts.isDirectory() ? 'folder' : facts.isSymbolicLink() ? 'link' : 'other';
+  const kind = kindOf(facts);
   return {
     ...given,
     kind,

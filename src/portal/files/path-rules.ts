@@ -1,6 +1,7 @@
 // Pure rules for the syntax of paths and for new file names. What a path resolves to is decided in
-// helpers/as/files/walk.ts.
+// helpers/user/files/walk.ts.
 
+import {sessionsDirectoryName} from '../../base/core/web/apps.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 
 /** The components of an absolute path. None is empty, `.` or `..`. */
@@ -53,8 +54,10 @@ export function spellingsOf(name: string): readonly string[] {
   return [...new Set([name, ...others.filter((one) => Buffer.byteLength(one) <= maxNameLength)])];
 }
 
-/** The directory of unfinished uploads. It is cleaned automatically, which would also delete any other file in it. */
 export const uploadFolderName = '.hpcha-uploads';
+export const trashFolderName = '.hpcha-trash';
+/** The portal's own directories in a user's first root. It deletes files in them, so they are hidden and reserved. */
+export const internalFolderNames: readonly string[] = [uploadFolderName, trashFolderName, sessionsDirectoryName];
 
 /**
  * Checks a path that is about to be created, after the links in its directory have been resolved. Throws `name-unfit`
@@ -62,7 +65,7 @@ export const uploadFolderName = '.hpcha-uploads';
  */
 export function checkNewPath(folder: PathNames, name: string): void {
   checkNewName(name);
-  if ([...folder, name].includes(uploadFolderName)) throw new WebRefusal('path-reserved');
+  if ([...folder, name].some((each) => internalFolderNames.includes(each))) throw new WebRefusal('path-reserved');
 }
 
 /** Whether `names` is `root` or is below it. */

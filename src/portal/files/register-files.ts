@@ -6,6 +6,10 @@ import type {RegisterService, WebApp, WebContext} from '../app/web-app.ts';
 import {type AsHelper, asSocketPath, connectAsHelper} from '../helpers/user/as-client.ts';
 import {addContentRoutes} from './content-routes.ts';
 import {entrySchema, listOrderFields} from './entry.ts';
+import {pathSchema as path} from './requests.ts';
+import {addTaskRoutes} from './task-routes.ts';
+import {addTextRoutes} from './text-routes.ts';
+import {addTrashRoutes} from './trash-routes.ts';
 import {addUploadRoutes} from './uploads.ts';
 import {addUsageRoute} from './usage-route.ts';
 
@@ -18,12 +22,13 @@ export function makeRegisterFiles(socketPath: string): RegisterService {
     addUsageRoute(app, context, ask);
     addChangeRoutes(app, context, ask);
     addContentRoutes(app, context, ask);
+    addTextRoutes(app, context, ask);
+    addTaskRoutes(app, context, ask);
+    addTrashRoutes(app, context, ask);
     await addUploadRoutes(app, context, ask);
   };
 }
 
-/** An absolute path on the shared storage, as jobs use it. */
-const path = z.string().min(1).max(8192);
 const tags = ['files'];
 
 const rootsSchema = z.array(z.object({path: z.string(), exists: z.boolean()}));
@@ -142,7 +147,7 @@ function addChangeRoutes(app: WebApp, context: WebContext, ask: AsHelper): void 
     {
       onRequest,
       schema: {
-        summary: 'Delete a file, a link or an empty directory; `recursive` also deletes the contents',
+        summary: 'Permanently delete a file, a link or an empty directory; `recursive` also deletes the contents',
         tags,
         body: z.object({path, recursive: z.boolean().default(false)}),
         response: {200: deletedSchema},

@@ -23,6 +23,8 @@ function policyWith(nonce: string, showsSession: boolean): string {
     `img-src 'self'${showsSession ? ' data:' : ''}`,
     "font-src 'self'",
     "connect-src 'self'",
+    // The file viewer embeds a PDF. Every other response of the portal refuses to be framed.
+    "frame-src 'self'",
     "base-uri 'none'",
     "form-action 'self'",
     "frame-ancestors 'none'",

@@ -164,8 +164,8 @@ describe.runIf(asRoot)('what goes somewhere new', () => {
     for (const to of [`${bobs}/`, 'to-bob/', 'to-bob/x', '/etc/']) {
       expect(await post('alice', '/move', {path: `${home}/mover`, to})).toMatchObject({code: 'path-outside'});
     }
-    for (const to of ['../bob/x', '../../../etc/x', './x', 'a//b']) {
-      expect(await post('alice', '/move', {path: `${home}/mover`, to})).toMatchObject({code: 'path-malformed'});
+    for (const to of ['../bob/x', '../../../etc/x', '~/../bob/']) {
+      expect(await post('alice', '/move', {path: `${home}/mover`, to})).toMatchObject({code: 'path-outside'});
     }
     expect(readFileSync(`${home}/mover`, 'utf8')).toBe('x');
     expect(readdirSync(bobs)).toEqual([]);
@@ -180,8 +180,15 @@ describe.runIf(asRoot)('what goes somewhere new', () => {
     expect(await move('bare', 'beside')).toBe(`${home}/beside`);
     expect(await move('beside', 'into/')).toBe(`${home}/into/beside`);
     expect(await move('into/beside', `${home}/`)).toBe(`${home}/beside`);
-    // Of a folder that is not there yet the slash says nothing.
-    expect(await move('into', 'other/')).toBe(`${home}/other`);
+    expect(await move('beside', './into/beside')).toBe(`${home}/into/beside`);
+    expect(await move('into/beside', '../')).toBe(`${home}/beside`);
+    expect(await move('beside', '~/into/')).toBe(`${home}/into/beside`);
+  });
+
+  it('is refused if it ends with a slash and that directory does not exist', async () => {
+    own(`${home}/result`, 'x');
+    expect((await post('alice', '/move', {path: `${home}/result`, to: 'archive/'})).code).toBe('destination-missing');
+    expect([existsSync(`${home}/result`), existsSync(`${home}/archive`)]).toEqual([true, false]);
   });
 
   it('stays within the roots while links are swapped in its way', async () => {

@@ -31,6 +31,8 @@ const jobsBodyBytes = 4 * 1024 * 1024 + 256 * 1024;
 
 /** A SAML response lists all groups of the person, in base64. */
 const authBodyBytes = 256 * 1024;
+/** An edited text of 1 MiB, which grows as JSON. */
+const filesBodyBytes = 4 * 1024 * 1024;
 
 /**
  * The size limit for a parsed request body. nginx enforces it too, because the service's own refusal would be lost when
@@ -38,6 +40,7 @@ const authBodyBytes = 256 * 1024;
  */
 export function maxBodyBytes(service: WebServiceName): number {
   if (service === 'auth') return authBodyBytes;
+  if (service === 'files') return filesBodyBytes;
   return service === 'jobs' ? jobsBodyBytes : defaultBodyBytes;
 }
 

@@ -24,8 +24,8 @@ const paths = {
   'path-reserved': {
     status: 422,
     what: {
-      en: 'this directory is reserved for unfinished uploads and is cleaned automatically',
-      ko: '끝나지 않은 업로드를 보관하고 자동으로 정리하는 디렉터리이므로 사용할 수 없습니다',
+      en: 'this directory is reserved for the portal and is cleaned automatically',
+      ko: '포털이 사용하고 자동으로 정리하는 디렉터리이므로 사용할 수 없습니다',
     },
   },
   'path-outside': {
@@ -77,7 +77,10 @@ const paths = {
   },
   'folder-into-itself': {
     status: 409,
-    what: {en: 'a directory cannot be moved into itself', ko: '디렉터리를 자기 자신 안으로 옮길 수 없습니다'},
+    what: {
+      en: 'a directory cannot be moved or copied into itself',
+      ko: '디렉터리를 자기 자신 안으로 옮기거나 복사할 수 없습니다',
+    },
   },
   'root-protected': {
     status: 403,
@@ -89,6 +92,44 @@ const paths = {
   'too-many-links': {
     status: 409,
     what: {en: 'too many levels of symbolic links', ko: '심볼릭 링크가 순환합니다'},
+  },
+  'destination-missing': {
+    status: 404,
+    what: {en: 'the directory {path} does not exist', ko: '{path} 디렉터리가 없습니다'},
+    hint: {en: 'create it first', ko: '먼저 디렉터리를 만드십시오'},
+  },
+  'other-file-system': {
+    status: 409,
+    what: {en: 'the destination is on another file system', ko: '대상이 다른 파일 시스템에 있습니다'},
+    hint: {
+      en: 'copy the item if you need it, and delete it permanently',
+      ko: '필요하면 항목을 복사한 뒤 영구 삭제하십시오',
+    },
+  },
+  'file-changed': {
+    status: 409,
+    what: {
+      en: 'the file has changed since it was opened, so it was not saved',
+      ko: '파일을 연 뒤에 내용이 바뀌어 저장하지 않았습니다',
+    },
+    hint: {en: 'copy your changes, and open the file again', ko: '수정한 내용을 복사한 뒤 파일을 다시 여십시오'},
+  },
+  'entry-unreadable': {
+    status: 403,
+    what: {en: 'you have no permission to read {path}', ko: '{path}을(를) 읽을 권한이 없습니다'},
+  },
+  'not-an-archive': {
+    status: 422,
+    what: {en: 'only zip and tar archives can be unpacked', ko: 'zip과 tar 파일만 풀 수 있습니다'},
+  },
+  'file-program-failed': {
+    status: 409,
+    what: {en: 'the operation failed: {why}', ko: '실패했습니다: {why}'},
+  },
+  'purge-unfinished': {
+    status: 409,
+    what: {en: 'the time ran out before everything was deleted', ko: '시간이 지나 일부만 삭제했습니다'},
+    hint: {en: 'empty the trash to continue', ko: '휴지통을 비우면 이어서 삭제합니다'},
   },
   'delete-unfinished': {
     status: 409,
@@ -115,7 +156,10 @@ const storage = {
   'storage-full': {
     status: 503,
     what: {en: 'the storage is full', ko: '저장소에 남은 공간이 없습니다'},
-    hint: {en: 'delete some files and try again', ko: '파일을 정리한 뒤 다시 시도하십시오'},
+    hint: {
+      en: 'empty the trash or delete files permanently, and try again',
+      ko: '휴지통을 비우거나 파일을 영구 삭제한 뒤 다시 시도하십시오',
+    },
   },
   'quota-exceeded': {
     status: 413,

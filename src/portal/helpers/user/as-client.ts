@@ -5,12 +5,21 @@ import {Readable} from 'node:stream';
 import type {FastifyReply, FastifyRequest} from 'fastify';
 import type * as z from 'zod';
 import {isHpchaError} from '../../../base/core/error.ts';
+import {jsonOrUndefined} from '../../../base/core/json.ts';
 import {type RefusalCode, refusals} from '../../../base/text/web/refusals.ts';
 import type {WebContext} from '../../app/web-app.ts';
 import {WebRefusal} from '../../app/web-refusal.ts';
 import {callerOf} from '../../session/gate.ts';
 import {AsPool, type Lease} from './as-pool.ts';
-import {type AsKind, type AsQuestion, type AsResponse, asResponseSchema, maxResponseLineBytes} from './protocol.ts';
+import {
+  type AsKind,
+  type AsQuestion,
+  type AsResponse,
+  asRefusalSchema,
+  asResponseSchema,
+  maxResponseLineBytes,
+} from './protocol.ts';
+import {BodyFailed} from './wire.ts';
 
 /** The user of a request. The token is sent to the helper, which verifies it again. */
 export type OnBehalf = {readonly token: string; readonly unix: string; readonly signal: AbortSignal};
@@ -18,10 +27,21 @@ export type OnBehalf = {readonly token: string; readonly unix: string; readonly 
 /**
  * Time limits for the response line. Slurm commands may wait for a failover, and the checksum of 50 GB takes minutes.
  */
-const responseTimeoutMs: Readonly<Partial<Record<AsKind, number>>> = {'upload-finish': 900_000, delete: 300_000};
+const responseTimeoutMs: Readonly<Partial<Record<AsKind, number>>> = {
+  'upload-finish': 900_000,
+  delete: 300_000,
+  'trash-purge': 300_000,
+};
 const defaultTimeoutMs = 60_000;
 /** These requests hold their connection for as long as a transfer takes. */
-const transferring: ReadonlySet<AsKind> = new Set<AsKind>(['read', 'upload-append', 'upload-finish']);
+const transferring: ReadonlySet<AsKind> = new Set<AsKind>([
+  'read',
+  'archive',
+  'checksums',
+  'task',
+  'upload-append',
+  'upload-finish',
+]);
 
 export type Received<T> = {readonly value: T; readonly body: Readable | null};
 
@@ -132,7 +152,7 @@ async function readResponse(
   }
 }
 
-function refusalOf(response: Extract<AsResponse, {ok: false}>): WebRefusal {
+function refusalOf(response: z.output<typeof asRefusalSchema>): WebRefusal {
   if (isRefusalCode(response.refusal)) return new WebRefusal(response.refusal, response.params);
   return new WebRefusal('helper-failed', {why: response.refusal});
 }
@@ -159,6 +179,10 @@ function streamOf(lease: Lease): Readable {
     try {
       yield* lease.wire.body();
       whole = true;
+    } catch (thrown) {
+      const refused =
+        thrown instanceof BodyFailed ? asRefusalSchema.safeParse(jsonOrUndefined(thrown.reason)) : undefined;
+      throw refused?.data === undefined ? asRefusal(thrown) : refusalOf(refused.data);
     } finally {
       if (whole) lease.giveBack();
       else lease.drop();

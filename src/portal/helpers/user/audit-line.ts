@@ -10,6 +10,9 @@ const quietKinds: ReadonlySet<AsRequest['kind']> = new Set<AsRequest['kind']>([
   'list',
   'stat',
   'free-path',
+  'search',
+  'archive-check',
+  'trash-list',
   'uploads',
   'upload-status',
   ...quietJobKinds,
@@ -39,9 +42,12 @@ export function auditLine(entry: AuditEntry): string | null {
   // A read with `If-None-Match: *` returns no content.
   const isQuiet = quietKinds.has(request.kind) || (request.kind === 'read' && request.ifNoneMatch === '*');
   if (outcome === 'done' && isQuiet) return null;
+  const subject = request.kind === 'task' ? request.task : request;
   const about = {
-    ...('path' in request ? {path: request.path.slice(0, maxNameLength)} : {}),
-    ...(request.kind === 'move' ? {to: request.to.slice(0, maxNameLength)} : {}),
+    ...(request.kind === 'task' ? {task: request.task.task} : {}),
+    ...('path' in subject ? {path: subject.path.slice(0, maxNameLength)} : {}),
+    ...('names' in subject ? {names: subject.names.join('/').slice(0, maxNameLength)} : {}),
+    ...('path' in subject && 'to' in subject ? {to: subject.to.slice(0, maxNameLength)} : {}),
     ...('id' in request ? {id: request.id} : {}),
     ...('offset' in request && request.kind === 'upload-append' ? {offset: request.offset} : {}),
   };

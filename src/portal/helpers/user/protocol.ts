@@ -3,10 +3,9 @@
 import * as z from 'zod';
 import {appRequests} from '../../apps/requests.ts';
 import {listOrderFields} from '../../files/entry.ts';
+import {contentRequests, pathSchema as path} from '../../files/requests.ts';
 import {jobRequests} from '../../jobs/requests.ts';
 
-/** A path as the client sent it. path-rules.ts validates it. */
-const path = z.string().min(1).max(8192);
 export const uploadIdSchema = z.string().regex(/^[0-9a-f]{32}$/);
 const header = z.string().max(512).nullable();
 
@@ -50,7 +49,12 @@ const fileRequests = [
   z.strictObject({kind: z.literal('upload-remove'), id: uploadIdSchema}),
 ] as const;
 
-export const asRequestSchema = z.discriminatedUnion('kind', [...fileRequests, ...jobRequests, ...appRequests]);
+export const asRequestSchema = z.discriminatedUnion('kind', [
+  ...fileRequests,
+  ...contentRequests,
+  ...jobRequests,
+  ...appRequests,
+]);
 export type AsRequest = z.output<typeof asRequestSchema>;
 /** A request as the client sends it, in which fields with a default may be omitted. */
 export type AsQuestion = z.input<typeof asRequestSchema>;
@@ -58,7 +62,7 @@ export type AsKind = AsRequest['kind'];
 export type AsRequestOf<K extends AsKind> = Extract<AsRequest, {kind: K}>;
 
 /** The requests whose line is followed by a framed body. */
-export const kindsWithBody: ReadonlySet<AsKind> = new Set<AsKind>(['submit', 'upload-append']);
+export const kindsWithBody: ReadonlySet<AsKind> = new Set<AsKind>(['submit', 'upload-append', 'save']);
 
 export const asEnvelopeSchema = z.strictObject({token: z.string().max(4096), request: asRequestSchema});
 

@@ -11,12 +11,17 @@ import {rootsOf} from '../../files/path-rules.ts';
 import {makeVerifyToken} from '../../session/verify-token.ts';
 import {loadWebSettings, settingsPath, type WebSettings} from '../../settings.ts';
 import {dropPrivileges} from './drop-privileges.ts';
+import {archiveChunks, checkArchive, resolveSelection} from './files/archive.ts';
 import {deleteEntry, freePath, makeFolder, moveEntry} from './files/change.ts';
 import {listFolder} from './files/list-folder.ts';
 import {measureUsage} from './files/measure-usage.ts';
-import {readFile} from './files/read-file.ts';
+import {blockChecksums, readFile} from './files/read-file.ts';
 import {appendUpload, finishUpload} from './files/receive-upload.ts';
+import {saveFile} from './files/save-file.ts';
+import {searchBelow} from './files/search.ts';
 import {listRoots, statEntry} from './files/stat-entry.ts';
+import {startTask} from './files/tasks.ts';
+import {listTrash, moveToTrash, purgeTrash, restoreFromTrash} from './files/trash.ts';
 import {beginUpload, cancelUpload, listUploads, uploadStatus} from './files/uploads.ts';
 import type {Location} from './files/walk.ts';
 import {handleJobRequest} from './jobs.ts';
@@ -62,6 +67,26 @@ export function createHandler(options: HandlerOptions): RequestHandler {
         return only(moveEntry(location, request));
       case 'delete':
         return only(deleteEntry(location, request, given.signal));
+      case 'archive':
+        return {value: null, body: archiveChunks(await resolveSelection(location, request))};
+      case 'archive-check':
+        return only(checkArchive(location, request));
+      case 'task':
+        return {value: null, body: await startTask(location, request.task)};
+      case 'save':
+        return only(saveFile(location, request, given.body));
+      case 'checksums':
+        return only(blockChecksums(location, request, given.signal));
+      case 'search':
+        return only(searchBelow(location, request));
+      case 'trash':
+        return only(moveToTrash(location, request.path, limits.now));
+      case 'trash-list':
+        return only(listTrash(location, request, limits.now));
+      case 'trash-restore':
+        return only(restoreFromTrash(location, request.id));
+      case 'trash-purge':
+        return only(purgeTrash(location, request.id));
       case 'uploads':
         return only(listUploads(location, limits.now));
       case 'upload-create':

@@ -136,9 +136,9 @@ async function serveRequest(
     // Drain the unread part of the body, or it would be parsed as the next request.
     if (withBody) for await (const _ of body) over(signal);
     await wire.sendLine({ok: true, value, body: sent !== null});
-    if (sent !== null && !(await sendBody(wire, sent, account))) return false;
-    await finish(wire, deps, requested, account, {failure: null, ends: false, ms: deps.now() - began});
-    return true;
+    const failure = sent === null ? null : await sendBody(wire, sent, account);
+    audit(deps, requested, account, failure, deps.now() - began);
+    return failure === null;
   } catch (thrown) {
     const failure = storageFailure(thrown, account.name);
     // Close the connection after a refused body, or its remainder would be parsed as the next request.
@@ -164,15 +164,16 @@ async function* none(): AsyncGenerator<Buffer> {
   yield* [];
 }
 
-/** Resolves to false if the body failed. The client has then been notified, and the connection cannot be reused. */
-async function sendBody(wire: Wire, body: AsyncIterable<Buffer>, account: UnixAccount): Promise<boolean> {
+/** Resolves to the failure of the body, if any. The client has then been notified, and the connection must close. */
+async function sendBody(wire: Wire, body: AsyncIterable<Buffer>, account: UnixAccount): Promise<Error | null> {
   try {
     for await (const piece of body) await wire.sendBytes(piece);
     await wire.sendEnd();
-    return true;
+    return null;
   } catch (thrown) {
-    if (!wire.over) await wire.sendFailure(refusalFields(storageFailure(thrown, account.name)));
-    return false;
+    const failure = storageFailure(thrown, account.name);
+    if (!wire.over) await wire.sendFailure(refusalFields(failure));
+    return failure;
   }
 }
 
@@ -181,10 +182,19 @@ async function finish(
   deps: ConnectionDeps,
   requested: ParsedRequest,
   account: UnixAccount | null,
-  end: {readonly failure: Error | null; readonly ends: boolean; readonly ms: number},
+  end: {readonly failure: Error; readonly ends: boolean; readonly ms: number},
 ): Promise<void> {
-  const {claims, unix, request} = requested;
-  const {failure} = end;
+  audit(deps, requested, account, end.failure, end.ms);
+  await refuse(wire, end.failure, end.ends);
+}
+
+function audit(
+  deps: ConnectionDeps,
+  {claims, unix, request}: ParsedRequest,
+  account: UnixAccount | null,
+  failure: Error | null,
+  ms: number,
+): void {
   const line = auditLine({
     user: claims.name,
     session: claims.sid,
@@ -192,10 +202,9 @@ async function finish(
     uid: account?.uid ?? -1,
     request,
     outcome: failure === null ? 'done' : outcomeOf(failure),
-    ms: Math.round(end.ms),
+    ms: Math.round(ms),
   });
   if (line !== null) deps.audit(line);
-  if (failure !== null) await refuse(wire, failure, end.ends);
 }
 
 /** `ends` tells the client that this connection will be closed. */

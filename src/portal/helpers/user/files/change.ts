@@ -22,6 +22,7 @@ import {WebRefusal} from '../../../app/web-refusal.ts';
 import {
   checkNewPath,
   isBelow,
+  linkTarget,
   maxNameLength,
   type PathNames,
   parsePath,
@@ -144,9 +145,7 @@ async function makeOne(location: Location, names: PathNames, mayExist: boolean):
 }
 
 /**
- * Moves or renames like mv(1), with the user's permissions. A relative `to` is resolved against the source's directory.
- * If `to` ends with a slash and that directory exists, the source moves into it. Nothing is replaced without
- * `overwrite`.
+ * Moves or renames like mv(1), with the user's permissions. Nothing is replaced without `overwrite`.
  */
 export async function moveEntry(
   location: Location,
@@ -154,7 +153,7 @@ export async function moveEntry(
 ): Promise<{path: string}> {
   const from = await openParent(location, parsePath(requested.path));
   try {
-    const to = await openDestination(location, from, requested.to);
+    const to = await openDestination(location, from.folder.names, from.name, requested.to);
     try {
       const source = [...from.folder.names, from.name];
       const isItself = pathOf(source) === pathOf([...to.folder.names, to.name]);
@@ -174,13 +173,22 @@ export async function moveEntry(
   }
 }
 
-async function openDestination(location: Location, from: Held, to: string): Promise<Target & {readonly asked: string}> {
-  const names = parsePath(to.startsWith('/') ? to : `${pathOf(from.folder.names)}/${to}`);
-  const into = to.endsWith('/') ? [...names, from.name] : names;
+/**
+ * `to` is absolute, relative to the source's directory, or relative to the first root if it begins with `~/`. If it
+ * ends with a slash or with dots, it names an existing directory, in which the entry keeps its name.
+ */
+export async function openDestination(
+  location: Location,
+  folder: PathNames,
+  name: string,
+  to: string,
+): Promise<Target & {readonly asked: string}> {
+  const [base, relative] = /^~(\/|$)/.test(to) ? [location.roots[0] ?? [], `./${to.slice(2)}`] : [folder, to];
+  const names = parsePath(to.startsWith('/') ? to : pathOf(linkTarget(base, relative)));
+  const into = /(^|\/)\.{0,2}$/.test(relative) ? [...names, name] : names;
   const target = await openTarget(location, into).catch((thrown: unknown) => {
-    // In `mv folder new/` the destination does not exist yet.
-    if (into === names || systemCode(thrown) !== 'ENOENT') throw thrown;
-    return openTarget(location, names);
+    if (systemCode(thrown) !== 'ENOENT') throw thrown;
+    throw new WebRefusal('destination-missing', {path: pathOf(into.slice(0, -1))}, {cause: thrown});
   });
   return {...target, asked: into.at(-1) ?? ''};
 }
@@ -192,7 +200,7 @@ type Held = {readonly folder: HeldFolder; readonly name: string};
  * which fails if the name exists, and then replaces that entry. link(2) is no alternative, because
  * fs.protected_hardlinks makes it reject other users' files that rename(2) can move.
  */
-function renameNoReplace(source: string, target: string): void {
+export function renameNoReplace(source: string, target: string): void {
   const isFolder = lstatSync(source).isDirectory();
   try {
     if (isFolder) mkdirSync(target, 0o700);

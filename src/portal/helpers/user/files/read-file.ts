@@ -1,12 +1,14 @@
 // Streams the requested range of a file as the user. It never sends more or fewer bytes than announced.
 
+import {hash} from 'node:crypto';
 import {type FileHandle, lstat, open, readlink} from 'node:fs/promises';
+import {checksumBlockBytes} from '../../../../base/core/web/file-types.ts';
 import {WebRefusal} from '../../../app/web-refusal.ts';
 import {entityTag} from '../../../files/entry.ts';
 import {linkTarget, type PathNames, parsePath} from '../../../files/path-rules.ts';
 import {chooseRange, type RangeRequest, type RangeResponse} from './byte-range.ts';
 import {readFlags} from './list-folder.ts';
-import {type Location, openParent} from './walk.ts';
+import {type HeldFolder, type Location, openParent} from './walk.ts';
 
 /** Gluster's FUSE mount reads 128 KiB at a time (max_read). A multiple of that saves system calls. */
 const chunkBytes = 512 * 1024;
@@ -46,21 +48,50 @@ export async function readFile(
   }
 }
 
-/** Opens a regular file. A final symlink is resolved by walking to its target, like any other symlink. */
+/** The SHA-256 of each block, or null if the file has another size. */
+export async function blockChecksums(
+  location: Location,
+  {path, size}: {readonly path: string; readonly size: number},
+  signal: AbortSignal,
+): Promise<readonly string[] | null> {
+  const handle = await openFile(location, parsePath(path));
+  try {
+    if ((await handle.stat()).size !== size) return null;
+    const block = Buffer.allocUnsafe(Math.min(size, checksumBlockBytes));
+    const checksums: string[] = [];
+    for (let at = 0; at < size; at += block.length) {
+      signal.throwIfAborted();
+      const {bytesRead} = await handle.read(block, 0, block.length, at);
+      checksums.push(hash('sha256', block.subarray(0, bytesRead), 'base64'));
+    }
+    return checksums;
+  } finally {
+    await handle.close();
+  }
+}
+
 export async function openFile(location: Location, wanted: PathNames): Promise<FileHandle> {
+  const {folder, name} = await openFileParent(location, wanted);
+  return open(folder.at(name), readFlags).finally(() => folder.close());
+}
+
+/** Opens the directory of a regular file. A final symlink is resolved by walking to its target, like any other. */
+export async function openFileParent(
+  location: Location,
+  wanted: PathNames,
+): Promise<{readonly folder: HeldFolder; readonly name: string}> {
   let names = wanted;
   for (let links = 0; links <= maxLinks; links += 1) {
     const {folder, name} = await openParent(location, names);
+    let isFound = false;
     try {
       const facts = await lstat(folder.at(name));
-      if (facts.isSymbolicLink()) {
-        names = linkTarget(folder.names, await readlink(folder.at(name)));
-        continue;
-      }
-      if (!facts.isFile()) throw new WebRefusal('not-a-file');
-      return await open(folder.at(name), readFlags);
+      isFound = facts.isFile();
+      if (isFound) return {folder, name};
+      if (!facts.isSymbolicLink()) throw new WebRefusal('not-a-file');
+      names = linkTarget(folder.names, await readlink(folder.at(name)));
     } finally {
-      await folder.close();
+      if (!isFound) await folder.close();
     }
   }
   throw new WebRefusal('too-many-links');

@@ -19,6 +19,7 @@ const refusals: Readonly<Record<string, RefusalCode>> = {
   ENOTEMPTY: 'folder-not-empty',
   EINVAL: 'folder-into-itself',
   ENAMETOOLONG: 'name-too-long',
+  EXDEV: 'other-file-system',
   ENOSPC: 'storage-full',
   EDQUOT: 'quota-exceeded',
   EFBIG: 'quota-exceeded',
