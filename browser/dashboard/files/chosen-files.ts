@@ -8,8 +8,8 @@ export type ChosenFile = {
 
 export type Chosen = {
   readonly files: readonly ChosenFile[];
-  /** Empty directories, which are created too. */
-  readonly emptyFolders: readonly string[];
+  /** Empty directories, which are created too. Null if the browser does not report them. */
+  readonly emptyFolders: readonly string[] | null;
   /** Whether the file limit was exceeded. Nothing is uploaded in that case. */
   readonly tooMany: boolean;
 };
@@ -27,7 +27,7 @@ export function chooseFolder(chosen: (files: Chosen) => void): void {
   const input = document.createElement('input');
   input.type = 'file';
   input.webkitdirectory = true;
-  input.addEventListener('change', () => chosen(chosenFiles([...(input.files ?? [])])));
+  input.addEventListener('change', () => chosen({...chosenFiles([...(input.files ?? [])]), emptyFolders: null}));
   input.click();
 }
 

@@ -1,64 +1,86 @@
-// The dialog that renames an entry or moves it to another path.
+// The dialog that asks where entries are moved, copied, packed or unpacked to.
 
-import {Button, Group, Modal, TextInput} from '@mantine/core';
+import {Button, Group, TextInput} from '@mantine/core';
 import type {FocusEvent, FormEvent, ReactNode} from 'react';
 import {useState} from 'react';
-import {callApi} from '../../shared/api/call-api.ts';
-import type {Failure} from '../../shared/api/failure.ts';
-import {moveEntry} from '../../shared/api/files.ts';
-import {useReturnedFocus} from '../../shared/kit/dialog.tsx';
-import {FailureNote} from '../../shared/kit/failure-note.tsx';
+import {archiveStemOf} from '../../../src/base/core/web/file-types.ts';
+import {findFreePath, inFolder, moveEntry, nameOf, parentOf} from '../../shared/api/files.ts';
+import {Dialog} from '../../shared/kit/dialog.tsx';
+import {useResource} from '../../shared/resource/use-resource.ts';
 import {useSay} from '../../shared/words/use-words.tsx';
-import type {EntryDialogProps} from './delete-dialog.tsx';
+import {FileChooser} from './file-chooser.tsx';
+import {addTask} from './task-list.ts';
+import {type EntriesDialogProps, useEachEntry, useSubject} from './use-each-entry.tsx';
 
-export function MoveDialog({entry, close, done}: EntryDialogProps): ReactNode {
+type DestinationProps = EntriesDialogProps & {readonly what: 'move' | 'copy' | 'pack' | 'unpack'};
+
+export function DestinationDialog(props: DestinationProps): ReactNode {
+  const {what, entries, close} = props;
   const say = useSay();
-  useReturnedFocus();
-  const [to, setTo] = useState(entry.name.normalize('NFC'));
-  const [busy, setBusy] = useState(false);
-  const [failure, setFailure] = useState<Failure | null>(null);
-  const submit = async (event: FormEvent): Promise<void> => {
+  const subject = useSubject(entries);
+  const {busy, failureNote, forEach} = useEachEntry(props);
+  const paths = entries.map(({path}) => path);
+  const [first = ''] = paths;
+  const folder = parentOf(first);
+  const needsFolder = paths.length > 1 && what !== 'pack';
+  const suggested = needsFolder ? '' : suggestedName(what, paths);
+  const free = useResource(needsFolder || what === 'move' ? null : findFreePath(inFolder(folder, suggested))).value;
+  const [typed, setTyped] = useState<string | null>(null);
+  const shown = typed ?? (free === null ? suggested : nameOf(free.path));
+  const submit = (event: FormEvent): void => {
     event.preventDefault();
-    setBusy(true);
-    const response = await callApi(moveEntry(entry.path, to.trim()));
-    setBusy(false);
-    if (response.kind === 'ok') done();
-    else setFailure(response.failure);
+    const to = destinationOf(shown.trim(), needsFolder, what === 'move' || what === 'copy' ? '' : suggested);
+    if (what === 'move') return void forEach(({path}) => moveEntry(path, to));
+    if (what === 'pack') addTask({task: what, path: folder, names: paths.map(nameOf), to: withEnding(to)}, subject);
+    else for (const path of paths) addTask({task: what, path, to}, nameOf(path));
+    props.done();
   };
+  const isUnchanged = what === 'move' && [nameOf(first), first].includes(shown.trim());
   return (
-    <Modal
-      opened
-      onClose={close}
-      title={say('files.move-of', {name: entry.name})}
-      size="lg"
-      closeButtonProps={{'aria-label': say('frame.close')}}
-    >
-      <form onSubmit={(event) => void submit(event)}>
+    <Dialog title={say(`files.${what}-of`, {name: subject})} size="lg" close={close}>
+      <form onSubmit={submit}>
         <TextInput
-          label={say('files.move-to')}
+          label={say(needsFolder ? 'files.to-folder' : 'files.move-to')}
           description={say('files.move-rule')}
-          value={to}
-          onChange={(event) => setTo(event.currentTarget.value)}
+          value={shown}
+          onChange={(event) => setTyped(event.currentTarget.value)}
           onFocus={selectStem}
           spellCheck={false}
+          rightSection={<FileChooser kind="folder" start={folder} choose={(path) => setTyped(`${path}/`)} />}
           data-autofocus
         />
-        {failure !== null && <FailureNote failure={failure} />}
+        {failureNote}
         <Group justify="flex-end" mt="lg">
           <Button variant="default" onClick={close}>
             {say('frame.cancel')}
           </Button>
-          <Button type="submit" loading={busy} disabled={[entry.name, entry.path, ''].includes(to.trim())}>
-            {say('files.move')}
+          <Button type="submit" loading={busy} disabled={shown.trim() === '' || isUnchanged}>
+            {say(`files.${what}`)}
           </Button>
         </Group>
       </form>
-    </Modal>
+    </Dialog>
   );
+}
+
+function suggestedName(what: DestinationProps['what'], [first = '', ...others]: readonly string[]): string {
+  const name = nameOf(others.length === 0 ? first : parentOf(first)).normalize('NFC');
+  return what === 'pack' ? `${name}.tar.gz` : what === 'unpack' ? (archiveStemOf(name) ?? name) : name;
+}
+
+/** In a directory, the result is called `name`. If that is empty, each entry keeps its own name. */
+function destinationOf(typed: string, needsFolder: boolean, name: string): string {
+  const isFolder = needsFolder || /(^|\/)\.{0,2}$|^~$/.test(typed);
+  return isFolder ? `${typed.replace(/\/$/, '')}/${name}` : typed;
+}
+
+/** The archive is always a compressed tar, and its name must say so. */
+function withEnding(to: string): string {
+  return /\.(tar\.gz|tgz)$/i.test(to) ? to : `${to.replace(/\.tar$/i, '')}.tar.gz`;
 }
 
 /** Selects the name without its extension, as file managers do. */
 function selectStem({currentTarget}: FocusEvent<HTMLInputElement>): void {
-  const end = currentTarget.value.lastIndexOf('.');
+  const end = currentTarget.value.search(/(?<=.)(\.tar)?\.[^./]*$/);
   currentTarget.setSelectionRange(0, end > 0 ? end : currentTarget.value.length);
 }

@@ -1,44 +1,72 @@
-// Starts a download after checking that the file is readable, because a browser does not show why one was refused.
+// Starts a download after checking that it is readable, because a browser does not show why one was refused. A directory
+// or several entries are downloaded as an archive.
 
-import {ActionIcon} from '@mantine/core';
+import {ActionIcon, Button} from '@mantine/core';
 import {IconDownload} from '@tabler/icons-react';
 import type {MouseEvent, ReactNode} from 'react';
 import {useState} from 'react';
 import {callApi} from '../../shared/api/call-api.ts';
-import type {Failure} from '../../shared/api/failure.ts';
-import type {Entry} from '../../shared/api/files.ts';
-import {checkReadable, contentHref} from '../../shared/api/files.ts';
+import {type Failure, ownFailure} from '../../shared/api/failure.ts';
+import {archiveOf} from '../../shared/api/file-contents.ts';
+import {checkReadable, contentHref, type Entry, nameOf, parentOf} from '../../shared/api/files.ts';
 import {useSay} from '../../shared/words/use-words.tsx';
+import {useSubject} from './use-each-entry.tsx';
 
-type DownloadButtonProps = {readonly entry: Entry; readonly refused: (failure: Failure | null) => void};
+/** nginx accepts a request line of 8 KiB. */
+const maxHrefLength = 7500;
 
-export function DownloadButton({entry: {path, name}, refused}: DownloadButtonProps): ReactNode {
+type DownloadButtonProps = {
+  readonly entries: readonly Entry[];
+  readonly isIcon?: boolean;
+  readonly refused: (failure: Failure | null) => void;
+};
+
+export function DownloadButton({entries, isIcon = false, refused}: DownloadButtonProps): ReactNode {
   const say = useSay();
+  const name = useSubject(entries);
   const [busy, setBusy] = useState(false);
+  const {href, check} = downloadOf(entries);
   const download = async (event: MouseEvent<HTMLAnchorElement>): Promise<void> => {
     // The synthetic click below and clicks that open a new window are left to the browser.
     if (!event.isTrusted || event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
+    if (href.length > maxHrefLength) return refused(ownFailure('names-too-long', say('files.too-many-names')));
     const link = event.currentTarget;
     setBusy(true);
-    const response = await callApi(checkReadable(path));
+    const response = await callApi(check);
     setBusy(false);
     refused(response.kind === 'ok' ? null : response.failure);
     if (response.kind === 'ok') link.click();
   };
-  return (
+  const link = {
+    href,
+    download: '',
+    'data-loading': busy || undefined,
+    onClick: (event: MouseEvent<HTMLAnchorElement>) => void download(event),
+  };
+  const label = say('files.download');
+  return isIcon ? (
     <ActionIcon
       component="a"
-      href={contentHref(path)}
-      download={name}
+      {...link}
       variant="subtle"
       color="gray"
-      data-loading={busy || undefined}
-      onClick={(event: MouseEvent<HTMLAnchorElement>) => void download(event)}
       aria-label={say('files.download-of', {name})}
-      title={say('files.download')}
+      title={label}
     >
       <IconDownload size={16} aria-hidden />
     </ActionIcon>
+  ) : (
+    <Button component="a" {...link} variant="default" size="xs">
+      {label}
+    </Button>
   );
+}
+
+function downloadOf(entries: readonly Entry[]): ReturnType<typeof archiveOf> {
+  const only = entries.length === 1 ? entries[0] : undefined;
+  if (only !== undefined && (only.leadsTo ?? only).kind === 'file')
+    return {href: contentHref(only.path), check: checkReadable(only.path)};
+  const paths = entries.map(({path}) => only?.leadsTo?.path ?? path);
+  return archiveOf(parentOf(paths[0] ?? ''), paths.map(nameOf));
 }

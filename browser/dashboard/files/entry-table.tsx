@@ -1,6 +1,6 @@
 // The table of a directory's entries and their controls.
 
-import {ActionIcon} from '@mantine/core';
+import {ActionIcon, Checkbox} from '@mantine/core';
 import {
   IconArrowDown,
   IconArrowsMove,
@@ -14,52 +14,72 @@ import type {ReactNode} from 'react';
 import {useState} from 'react';
 import {formatBytes} from '../../../src/base/core/quantity.ts';
 import type {Failure} from '../../shared/api/failure.ts';
-import type {Entry, FolderView} from '../../shared/api/files.ts';
+import {type Entry, type FolderView, sortKeys} from '../../shared/api/files.ts';
 import {momentText} from '../../shared/jobs/job-table.tsx';
 import {FailureNote} from '../../shared/kit/failure-note.tsx';
 import {Link} from '../../shared/route/router.tsx';
 import type {TextId} from '../../shared/words/catalogue.ts';
 import {useSay} from '../../shared/words/use-words.tsx';
 import {DeleteDialog} from './delete-dialog.tsx';
+import {DestinationDialog} from './destination-dialog.tsx';
 import {DownloadButton} from './download-button.tsx';
 import {EntryName} from './entry-name.tsx';
 import style from './entry-table.module.css';
-import {folderTo} from './folder-place.ts';
-import {MoveDialog} from './move-dialog.tsx';
+import {fileTo, folderTo} from './folder-place.ts';
+import {type EntryAction, SelectionBar} from './selection-bar.tsx';
 
-type Refused = {readonly name: string; readonly failure: Failure};
-type PendingDialog = {readonly what: 'move' | 'delete'; readonly entry: Entry};
+type PendingDialog = {readonly what: EntryAction; readonly entries: readonly Entry[]};
+type Sorting = {readonly view: FolderView; readonly order: (sort: FolderView['sort'], descending: boolean) => void};
 
 type EntryTableProps = {
   readonly entries: readonly Entry[];
-  readonly view: FolderView;
-  readonly order: (sort: FolderView['sort'], descending: boolean) => void;
+  /** Null for the results of a search, which are in different directories and can be neither sorted nor selected. */
+  readonly sorting: Sorting | null;
   readonly changed: () => void;
 };
 
-export function EntryTable({entries, view, order, changed}: EntryTableProps): ReactNode {
+export function EntryTable({entries, sorting, changed}: EntryTableProps): ReactNode {
   const say = useSay();
   const [doing, setDoing] = useState<PendingDialog | null>(null);
-  const [refused, setRefused] = useState<Refused | null>(null);
-  const close = (): void => setDoing(null);
-  const done = (): void => {
-    close();
+  const [refused, setRefused] = useState<Failure | null>(null);
+  const [paths, select] = useState<readonly string[]>([]);
+  // Only what is visible counts as selected, so no action reaches an entry on another page.
+  const selectable = entries.filter(({addressable}) => addressable);
+  const selected = selectable.filter(({path}) => paths.includes(path));
+  // A dialog that is closed after a failure may have changed some entries.
+  const close = (): void => {
+    setDoing(null);
     changed();
+  };
+  const done = (): void => {
+    select([]);
+    close();
   };
   return (
     <>
-      {refused !== null && (
-        <div className={style['refused']}>
-          <p>{say('files.not-downloaded', {name: refused.name})}</p>
-          <FailureNote failure={refused.failure} />
-        </div>
-      )}
       <table className={`plain ${style['entries']}`}>
         <thead>
           <tr>
-            <SortHead sort="name" view={view} order={order} />
-            <SortHead sort="size" view={view} order={order} />
-            <SortHead sort="modified" view={view} order={order} />
+            {sorting !== null && (
+              <th scope="col" className={style['select']}>
+                <Checkbox
+                  size="xs"
+                  aria-label={say('files.select-all')}
+                  checked={selected.length > 0 && selected.length === selectable.length}
+                  indeterminate={selected.length > 0 && selected.length < selectable.length}
+                  onChange={({currentTarget}) => select(currentTarget.checked ? selectable.map(({path}) => path) : [])}
+                />
+              </th>
+            )}
+            {sortKeys.map((sort) =>
+              sorting === null ? (
+                <th key={sort} scope="col" className={headStyle[sort]}>
+                  {say(`files.${sort}`)}
+                </th>
+              ) : (
+                <SortHead key={sort} sort={sort} {...sorting} />
+              ),
+            )}
             <th scope="col" className={style['wide']}>
               {say('files.mode')}
             </th>
@@ -70,22 +90,48 @@ export function EntryTable({entries, view, order, changed}: EntryTableProps): Re
         </thead>
         <tbody>
           {entries.map((entry) => (
-            <EntryRow
-              key={entry.path}
-              entry={entry}
-              start={(what) => setDoing({what, entry})}
-              refused={(failure) => setRefused(failure === null ? null : {name: entry.name, failure})}
-            />
+            <tr key={entry.path}>
+              {sorting !== null && (
+                <td className={style['select']}>
+                  <Checkbox
+                    size="xs"
+                    aria-label={say('files.select-of', {name: entry.name})}
+                    disabled={!entry.addressable}
+                    checked={selected.includes(entry)}
+                    onChange={({currentTarget}) =>
+                      select(
+                        currentTarget.checked ? [...paths, entry.path] : paths.filter((path) => path !== entry.path),
+                      )
+                    }
+                  />
+                </td>
+              )}
+              <EntryCells entry={entry} start={(what) => setDoing({what, entries: [entry]})} refused={setRefused} />
+            </tr>
           ))}
         </tbody>
       </table>
-      {doing?.what === 'move' && <MoveDialog entry={doing.entry} close={close} done={done} />}
-      {doing?.what === 'delete' && <DeleteDialog entry={doing.entry} close={close} done={done} />}
+      {(refused !== null || selected.length > 0) && (
+        <div className={style['bar']}>
+          {refused !== null && <FailureNote failure={refused} />}
+          {selected.length > 0 && (
+            <SelectionBar
+              entries={selected}
+              start={(what) => setDoing({what, entries: selected})}
+              refused={setRefused}
+            />
+          )}
+        </div>
+      )}
+      {doing?.what === 'delete' && <DeleteDialog entries={doing.entries} close={close} done={done} />}
+      {doing !== null && doing.what !== 'delete' && (
+        <DestinationDialog what={doing.what} entries={doing.entries} close={close} done={done} />
+      )}
     </>
   );
 }
 
-type SortHeadProps = Pick<EntryTableProps, 'view' | 'order'> & {readonly sort: FolderView['sort']};
+type SortHeadProps = Sorting & {readonly sort: FolderView['sort']};
 
 const headStyle = {name: '', size: 'end', modified: style['wide'] ?? ''} as const;
 
@@ -111,30 +157,31 @@ function SortHead({sort, view, order}: SortHeadProps): ReactNode {
 
 const icons = {file: IconFile, folder: IconFolder, link: IconLink, other: IconFile} as const;
 
-type EntryRowProps = {
+type EntryCellsProps = {
   readonly entry: Entry;
-  readonly start: (what: PendingDialog['what']) => void;
+  readonly start: (what: EntryAction) => void;
   readonly refused: (failure: Failure | null) => void;
 };
 
-function EntryRow({entry, start, refused}: EntryRowProps): ReactNode {
+function EntryCells({entry, start, refused}: EntryCellsProps): ReactNode {
   const say = useSay();
   const {name, kind, modifiedAt, mode, leadsTo, addressable} = entry;
   const Icon = icons[kind];
   // A symlink behaves like its target.
   const there = leadsTo ?? entry;
   const isFile = there.kind === 'file';
-  const folder = there.kind === 'folder' && addressable ? there.path : null;
+  const placeOf = isFile ? fileTo : there.kind === 'folder' ? folderTo : null;
+  const to = placeOf === null || !addressable || there.path === null ? null : placeOf(there.path);
   return (
-    <tr>
+    <>
       <td>
         <span className={style['name']}>
           <Icon size={16} stroke={1.6} aria-hidden />
           <span>
-            {folder === null ? (
+            {to === null ? (
               <EntryName name={name} />
             ) : (
-              <Link to={folderTo(folder)}>
+              <Link to={to}>
                 <EntryName name={name} />
               </Link>
             )}
@@ -150,7 +197,7 @@ function EntryRow({entry, start, refused}: EntryRowProps): ReactNode {
       <td className="end nowrap">
         {addressable && (
           <>
-            {isFile && <DownloadButton entry={entry} refused={refused} />}
+            {to !== null && <DownloadButton isIcon entries={[entry]} refused={refused} />}
             <ActionIcon
               variant="subtle"
               color="gray"
@@ -172,7 +219,7 @@ function EntryRow({entry, start, refused}: EntryRowProps): ReactNode {
           </>
         )}
       </td>
-    </tr>
+    </>
   );
 }
 

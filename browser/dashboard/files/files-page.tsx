@@ -1,4 +1,4 @@
-// The files page, which lists the user's roots or shows one directory.
+// The files page, which shows the user's roots, one directory, one file or the trash.
 
 import type {ReactNode} from 'react';
 import {useEffect, useState} from 'react';
@@ -13,13 +13,15 @@ import {useResource} from '../../shared/resource/use-resource.ts';
 import {Link, useRoute} from '../../shared/route/router.tsx';
 import {useSession} from '../../shared/session/use-session.tsx';
 import {useSay} from '../../shared/words/use-words.tsx';
+import {FilePage} from './file-page.tsx';
 import style from './files-page.module.css';
 import {FolderPage} from './folder-page.tsx';
 import {folderTo, viewOf} from './folder-place.ts';
+import {TrashPage} from './trash-page.tsx';
 
 export function FilesPage(): ReactNode {
   const say = useSay();
-  const {query} = useRoute();
+  const {query, words} = useRoute();
   const {account} = useSession();
   const path = query.get('path');
   const [isListed, setIsListed] = useState(false);
@@ -28,6 +30,8 @@ export function FilesPage(): ReactNode {
   const roots = useResource((isListed || path === null) && account.unix !== null ? listRoots() : null);
   useRetry(path === null ? null : roots);
   if (account.unix === null) return <Note level="warning">{say('profile.no-unix')}</Note>;
+  if (words[1] === 'trash') return <TrashPage />;
+  if (words[1] === 'view' && path !== null) return <FilePage key={path} path={path} />;
   if (path === null) return <Roots resource={roots} />;
   return <FolderPage key={path} view={viewOf(path, query)} roots={roots.value} listed={setIsListed} />;
 }

@@ -1,26 +1,30 @@
 // Shows one directory and accepts uploads into it.
 
-import type {DragEvent, ReactNode} from 'react';
-import {useEffect, useState} from 'react';
+import {Checkbox} from '@mantine/core';
+import type {ReactNode} from 'react';
+import {useEffect, useEffectEvent, useState} from 'react';
 import {formatCount} from '../../../src/base/core/quantity.ts';
 import type {Failure} from '../../shared/api/failure.ts';
+import {listTrash, searchBelow} from '../../shared/api/file-contents.ts';
 import type {FolderView, Listing, Root} from '../../shared/api/files.ts';
 import {pageSize} from '../../shared/api/files.ts';
 import {FailureNote, Note} from '../../shared/kit/failure-note.tsx';
+import {FilterField} from '../../shared/kit/filter-field.tsx';
 import {PageHead} from '../../shared/kit/page-head.tsx';
 import {EmptyState, Panel} from '../../shared/kit/panel.tsx';
 import {ResourceView} from '../../shared/kit/resource-view.tsx';
-import {useRoute} from '../../shared/route/router.tsx';
+import {useResource} from '../../shared/resource/use-resource.ts';
+import {Link, useRoute} from '../../shared/route/router.tsx';
 import {useSay} from '../../shared/words/use-words.tsx';
 import type {Chosen} from './chosen-files.ts';
 import {droppedFiles, maxFiles} from './chosen-files.ts';
 import {EntryTable} from './entry-table.tsx';
-import {FilterField} from './filter-field.tsx';
 import style from './folder-page.module.css';
 import {viewTo} from './folder-place.ts';
 import {NewFolder} from './new-folder.tsx';
 import {PageButtons} from './page-buttons.tsx';
 import {PathTrail} from './path-trail.tsx';
+import {TaskPanel} from './task-panel.tsx';
 import {UnfinishedPanel} from './unfinished-panel.tsx';
 import {UploadButtons} from './upload-buttons.tsx';
 import {addUploads, onPlaced} from './upload-list.ts';
@@ -45,6 +49,11 @@ export function FolderPage({view, roots, listed}: FolderPageProps): ReactNode {
   useEffect(() => {
     if (isAnswered) listed(true);
   }, [isAnswered, listed]);
+  const trash = useResource(value === null ? null : listTrash(0, 0));
+  const changed = (): void => {
+    again();
+    trash.again();
+  };
   const [trouble, setTrouble] = useState<ReactNode>(null);
   useEffect(() => onPlaced((folder) => (folder === path || folder.startsWith(`${path}/`)) && again()), [path, again]);
   const upload = async (chosen: Chosen): Promise<void> => {
@@ -52,6 +61,7 @@ export function FolderPage({view, roots, listed}: FolderPageProps): ReactNode {
       chosen.tooMany ? <Note level="warning">{say('uploads.too-many', {limit: formatCount(maxFiles)})}</Note> : null,
     );
     if (chosen.tooMany) return;
+    if (chosen.emptyFolders === null) setTrouble(<Note level="info">{say('uploads.no-empty-folders')}</Note>);
     const failure: Failure | null = await addUploads(path, chosen);
     if (failure !== null) setTrouble(<FailureNote failure={failure} />);
   };
@@ -59,16 +69,21 @@ export function FolderPage({view, roots, listed}: FolderPageProps): ReactNode {
   return (
     <>
       <PageHead title={say('files.title')} lead={<PathTrail path={path} roots={roots} />}>
+        <Link to="files/trash">
+          {say('trash.title')}
+          {(trash.value?.total ?? 0) > 0 && ` (${trash.value?.total})`}
+        </Link>
         <NewFolder folder={path} made={again} />
         <UploadButtons chosen={(files) => void upload(files)} />
       </PageHead>
       <div className="stack">
         {trouble}
+        <TaskPanel />
         <UploadPanel />
         <UnfinishedPanel />
         <DropPlace dropped={(data) => void droppedFiles(data).then(upload, unreadable)}>
           <ResourceView resource={resource} lines={8}>
-            {(listing) => <Entries view={view} listing={listing} isOld={resource.loading} changed={again} />}
+            {(listing) => <Entries view={view} listing={listing} isOld={resource.loading} changed={changed} />}
           </ResourceView>
         </DropPlace>
       </div>
@@ -78,27 +93,24 @@ export function FolderPage({view, roots, listed}: FolderPageProps): ReactNode {
 
 type DropPlaceProps = {readonly dropped: (data: DataTransfer) => void; readonly children: ReactNode};
 
+/** Accepts files anywhere in the window, where the browser would otherwise open them. */
 function DropPlace({dropped, children}: DropPlaceProps): ReactNode {
   const say = useSay();
   const [over, setOver] = useState(false);
-  const drop = (event: DragEvent): void => {
+  const drag = useEffectEvent((event: DragEvent) => {
+    if (event.dataTransfer?.types.includes('Files') !== true) return;
     event.preventDefault();
-    setOver(false);
-    dropped(event.dataTransfer);
-  };
+    setOver(event.type === 'dragover');
+    if (event.type === 'drop') dropped(event.dataTransfer);
+  });
+  useEffect(() => {
+    const listening = new AbortController();
+    for (const type of ['dragover', 'dragleave', 'drop'] as const)
+      window.addEventListener(type, (event) => drag(event), {signal: listening.signal});
+    return () => listening.abort();
+  }, []);
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: the buttons above offer the same by keyboard
-    <div
-      className={style['drop']}
-      data-over={over}
-      data-say={say('files.drop')}
-      onDragOver={(event) => {
-        event.preventDefault();
-        setOver(true);
-      }}
-      onDragLeave={() => setOver(false)}
-      onDrop={drop}
-    >
+    <div className={style['drop']} data-over={over} data-say={say('files.drop')}>
       {children}
     </div>
   );
@@ -127,27 +139,34 @@ function Entries({view, listing, isOld, changed}: EntriesProps): ReactNode {
   useEffect(() => {
     if (isBeyond) go(lastView, {replace: true});
   }, [isBeyond, lastView, go]);
+  const title = path.split('/').at(-1) || path;
+  const aside = (!isEmpty || view.filter !== '') && (
+    <>
+      {total > pageSize && !view.below && <span>{say('files.count', {total: formatCount(total)})}</span>}
+      <Checkbox
+        size="xs"
+        label={say('files.below')}
+        checked={view.below}
+        onChange={(event) => show({below: event.currentTarget.checked}, true)}
+      />
+      <FilterField label={say('files.filter')} value={view.filter} change={(filter) => show({filter}, true)} />
+    </>
+  );
+  if (view.below && view.filter !== '')
+    return (
+      <Panel title={title} flush aside={aside}>
+        <SearchResults path={path} text={view.filter} changed={changed} />
+      </Panel>
+    );
   return (
-    <Panel
-      title={path.split('/').at(-1) || path}
-      flush
-      aside={
-        (!isEmpty || view.filter !== '') && (
-          <>
-            {total > pageSize && <span>{say('files.count', {total: formatCount(total)})}</span>}
-            <FilterField value={view.filter} change={(filter) => show({filter}, true)} />
-          </>
-        )
-      }
-    >
+    <Panel title={title} flush aside={aside}>
       <div className={style['entries']} aria-busy={isOld}>
         {isEmpty ? (
           <EmptyState>{say(view.filter === '' ? 'files.empty' : 'files.none-fits', {filter: view.filter})}</EmptyState>
         ) : (
           <EntryTable
             entries={entries}
-            view={view}
-            order={(sort, descending) => show({sort, descending})}
+            sorting={{view, order: (sort, descending) => show({sort, descending})}}
             changed={changed}
           />
         )}
@@ -157,7 +176,29 @@ function Entries({view, listing, isOld, changed}: EntriesProps): ReactNode {
           {say('files.beyond', {reachable: formatCount(reachable), total: formatCount(total)})}
         </p>
       )}
-      {reachable > pageSize && <PageButtons page={view.page} reachable={reachable} go={(page) => show({page})} />}
+      <PageButtons page={view.page} reachable={reachable} go={(page) => show({page})} />
     </Panel>
+  );
+}
+
+type SearchResultsProps = {readonly path: string; readonly text: string; readonly changed: () => void};
+
+function SearchResults({path, text, changed}: SearchResultsProps): ReactNode {
+  const say = useSay();
+  const resource = useResource(searchBelow(path, text));
+  const reload = (): void => {
+    resource.again();
+    changed();
+  };
+  return (
+    <ResourceView resource={resource}>
+      {({entries, isComplete}) => (
+        <>
+          {!isComplete && <p className={style['limit']}>{say('files.search-incomplete')}</p>}
+          {isComplete && entries.length === 0 && <EmptyState>{say('files.none-fits', {filter: text})}</EmptyState>}
+          {entries.length > 0 && <EntryTable entries={entries} sorting={null} changed={reload} />}
+        </>
+      )}
+    </ResourceView>
   );
 }

@@ -12,6 +12,7 @@ type PageButtonsProps = {readonly page: number; readonly reachable: number; read
 export function PageButtons({page, reachable, go}: PageButtonsProps): ReactNode {
   const say = useSay();
   const last = Math.ceil(reachable / pageSize);
+  if (last <= 1 && page === 1) return null;
   const [from, to] = [(page - 1) * pageSize + 1, Math.min(page * pageSize, reachable)];
   const button = (text: 'first' | 'previous' | 'next' | 'last', target: number, isOff: boolean): ReactNode => (
     <Button variant="default" size="compact-sm" disabled={isOff} onClick={() => go(target)}>

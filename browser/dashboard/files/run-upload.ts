@@ -3,17 +3,17 @@
 import type {DetailedError, HttpRequest, Upload as TusUpload} from 'tus-js-client';
 import {callApi, changeHeaders, renewSession} from '../../shared/api/call-api.ts';
 import type {Failure} from '../../shared/api/failure.ts';
-import {serviceFailure} from '../../shared/api/failure.ts';
+import {codeOf, ownFailure, serviceFailure} from '../../shared/api/failure.ts';
 import type {UnfinishedUpload} from '../../shared/api/files.ts';
 import {listUnfinishedUploads, parentOf, removeUnfinished, uploadsPath} from '../../shared/api/files.ts';
 import type {TextId} from '../../shared/words/catalogue.ts';
 import {textOf} from '../../shared/words/catalogue.ts';
+import {hasSameContent} from './same-content.ts';
 import {makeSpeed} from './speed.ts';
 
 export type RunningUpload = {
   /** The data already sent stays on the storage. */
   readonly stop: () => void;
-  readonly giveUp: () => void;
 };
 
 export type UploadListener = {
@@ -51,15 +51,17 @@ export function runUpload(order: UploadRequest, listener: UploadListener): Runni
       if (!stopped) stalled.start();
     });
   });
-  const stop = (): void => {
-    stopped = true;
-    pulse.stop();
-  };
   const heard: UploadListener = {
     ...listener,
     failed: (why) => {
       pulse.stop();
-      listener.failed(why);
+      if (codeOf(why) !== 'path-exists') return listener.failed(why);
+      // If a directory is uploaded again, the files that have already arrived are no conflict.
+      void hasSameContent(path, file).then((isSame) => {
+        if (stopped) return;
+        if (isSame) listener.done(parentOf(path));
+        else listener.failed(why);
+      });
     },
     done: (folder) => {
       pulse.stop();
@@ -90,13 +92,9 @@ export function runUpload(order: UploadRequest, listener: UploadListener): Runni
   begin().catch(() => heard.failed({kind: 'network'}));
   return {
     stop: () => {
-      stop();
+      stopped = true;
+      pulse.stop();
       void upload?.abort();
-    },
-    giveUp: () => {
-      stop();
-      // If the deletion fails, the service removes the upload when it expires.
-      upload?.abort(true).catch(() => undefined);
     },
   };
 }
@@ -155,19 +153,28 @@ function optionsOf(metadata: Metadata, listener: UploadListener, beat: () => voi
   };
 }
 
-/**
- * Finds a partial upload of the same file. A different file with the same name and size must not resume it. An upload
- * started without `overwrite` cannot gain it, so it is deleted and started again.
- */
-async function unfinishedUrl({path, file, overwrite}: UploadRequest): Promise<string | null> {
+/** Finds a partial upload of the same file. A different file with the same name and size must not resume it. */
+async function unfinishedOf(path: string, file: File): Promise<UnfinishedUpload | undefined> {
   const answer = await callApi(listUnfinishedUploads());
-  if (answer.kind === 'failed') return null;
-  const isSame = (one: UnfinishedUpload): boolean =>
-    one.path.normalize('NFC') === path.normalize('NFC') &&
-    one.size === file.size &&
-    one.modified === modifiedOf(file) &&
-    !one.placed;
-  const found = answer.value.find(isSame);
+  if (answer.kind === 'failed') return undefined;
+  return answer.value.find(
+    (one) =>
+      one.path.normalize('NFC') === path.normalize('NFC') &&
+      one.size === file.size &&
+      one.modified === modifiedOf(file) &&
+      !one.placed,
+  );
+}
+
+/** Deletes the data that has been sent, whether the upload was running, paused or failed. */
+export async function discardUpload(path: string, file: File): Promise<void> {
+  const found = await unfinishedOf(path, file);
+  if (found !== undefined) await callApi(removeUnfinished(found.id));
+}
+
+/** An upload started without `overwrite` cannot gain it, so it is deleted and started again. */
+async function unfinishedUrl({path, file, overwrite}: UploadRequest): Promise<string | null> {
+  const found = await unfinishedOf(path, file);
   if (found === undefined) return null;
   if (found.overwrite || !overwrite) return `${uploadsPath}/${found.id}`;
   await callApi(removeUnfinished(found.id));
@@ -200,7 +207,8 @@ function failureOf(error: Error | DetailedError): Failure {
   const response = error.originalResponse;
   if (response === null) return {kind: 'network'};
   // A HEAD response has no body (RFC 9110 §9.3.2). For a complete upload, 409 means that the name exists.
-  if (response.getStatus() === 409 && response.getBody() === '') return ownFailure('path-exists', 'uploads.exists');
+  if (response.getStatus() === 409 && response.getBody() === '')
+    return ownFailure('path-exists', localText('uploads.exists'));
   return serviceFailure(response.getStatus(), parsed(response.getBody()), null);
 }
 
@@ -214,10 +222,9 @@ function parsed(text: string): unknown {
 }
 
 function unreadable(): Failure {
-  return ownFailure('unreadable', 'uploads.unreadable');
+  return ownFailure('unreadable', localText('uploads.unreadable'));
 }
 
-function ownFailure(code: string, text: TextId): Failure {
-  const what = textOf(document.documentElement.lang === 'ko' ? 'ko' : 'en', text);
-  return {kind: 'told', status: 409, code, where: 'files', what, hint: null, retryAfter: null};
+function localText(id: TextId): string {
+  return textOf(document.documentElement.lang === 'ko' ? 'ko' : 'en', id);
 }

@@ -6,7 +6,7 @@ import type {ApiResult, Failure} from '../../shared/api/failure.ts';
 import {findFreePath, inFolder, makeFolder, parentOf} from '../../shared/api/files.ts';
 import type {Chosen, ChosenFile} from './chosen-files.ts';
 import type {RunningUpload} from './run-upload.ts';
-import {runUpload} from './run-upload.ts';
+import {discardUpload, runUpload} from './run-upload.ts';
 
 /** `taken` means that the name exists and the user must decide what to do. */
 export type UploadState = 'waiting' | 'sending' | 'retrying' | 'paused' | 'done' | 'failed' | 'taken';
@@ -40,7 +40,7 @@ const folders = new Map<string, Promise<ApiResult<{readonly path: string}>>>();
 export async function addUploads(folder: string, chosen: Chosen): Promise<Failure | null> {
   set([...uploads, ...chosen.files.flatMap((one) => newUpload(folder, one))]);
   startNext();
-  for (const path of chosen.emptyFolders) {
+  for (const path of chosen.emptyFolders ?? []) {
     const response = await folderAt(inFolder(folder, path));
     if (response.kind === 'failed') return response.failure;
     notePlaced(parentOf(response.value.path));
@@ -108,7 +108,11 @@ export async function keepBoth(ids: readonly number[]): Promise<void> {
 
 /** Cancels an upload and deletes its data from the storage. */
 export function cancelUpload(id: number): void {
-  running.get(id)?.giveUp();
+  const [upload, file] = [uploads.find((one) => one.id === id), files.get(id)?.file];
+  running.get(id)?.stop();
+  // If the deletion fails, the upload is listed as unfinished, where it can be cancelled again.
+  if (upload !== undefined && file !== undefined && (upload.sent > 0 || !['waiting', 'taken'].includes(upload.state)))
+    void discardUpload(upload.path, file).then(() => notePlaced(parentOf(upload.path)));
   running.delete(id);
   files.delete(id);
   set(uploads.filter((one) => one.id !== id));
@@ -129,7 +133,7 @@ export function useUploads(): readonly Upload[] {
   );
 }
 
-/** Calls the listener with the directory of each completed upload, at most once a second. */
+/** Calls the listener with the directory of each completed upload or task, at most once a second. */
 export function onPlaced(listener: (folder: string) => void): () => void {
   placed.add(listener);
   return () => placed.delete(listener);
@@ -139,7 +143,7 @@ const placedEveryMs = 1000;
 const justPlaced = new Set<string>();
 let placedTimer: number | null = null;
 
-function notePlaced(folder: string): void {
+export function notePlaced(folder: string): void {
   justPlaced.add(folder);
   if (placedTimer !== null) return;
   const report = (): void => {
@@ -178,11 +182,12 @@ function startOne({id, path, overwrite}: Upload, {file, path: below}: ChosenFile
     change(id, {path: there});
     begun = runUpload({file, path: there, overwrite}, listener);
   });
-  const end = (how: keyof RunningUpload) => (): void => {
-    stopped = true;
-    begun?.[how]();
+  return {
+    stop: () => {
+      stopped = true;
+      begun?.stop();
+    },
   };
-  return {stop: end('stop'), giveUp: end('giveUp')};
 }
 
 /** A failure is not cached, so the next file retries the directory. */

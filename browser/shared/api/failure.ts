@@ -45,6 +45,11 @@ export function serviceFailure(status: number, body: unknown, retryAfter: string
   };
 }
 
+/** A failure that the page itself has found. `what` is in the user's language. */
+export function ownFailure(code: string, what: string): Failure {
+  return {kind: 'told', status: 409, code, where: 'page', what, hint: null, retryAfter: null};
+}
+
 type Say = (id: TextId, params?: Readonly<Record<string, string | number>>) => string;
 
 export function failureText(failure: Failure, say: Say): {readonly what: string; readonly hint: string | null} {

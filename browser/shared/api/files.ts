@@ -7,7 +7,7 @@ import {withAccount} from './session-account.ts';
 
 const root = object({path: string, exists: z._default(z.boolean(), true)});
 
-const kind = z.enum(['file', 'folder', 'link', 'other']);
+export const kind = z.enum(['file', 'folder', 'link', 'other']);
 
 /** The final target of a symlink, or the refusal code for following it. */
 const linkEnd = object({
@@ -17,7 +17,7 @@ const linkEnd = object({
   refusal: maybe(string),
 });
 
-const entry = object({
+export const entry = object({
   name: string,
   path: string,
   kind,
@@ -69,6 +69,8 @@ export const sortKeys = ['name', 'size', 'modified'] as const;
 export type FolderView = {
   readonly path: string;
   readonly filter: string;
+  /** Whether the filter also searches the subdirectories. */
+  readonly below: boolean;
   readonly sort: (typeof sortKeys)[number];
   readonly descending: boolean;
   /** The page number, starting at 1. */
@@ -87,6 +89,16 @@ export function listFolder({path, filter, sort, descending, page}: FolderView): 
 /** Checks a download in advance, because the browser cannot show why a download was refused. */
 export function checkReadable(path: string): ApiRequest<unknown> {
   return {path: `/api/files/readable?${new URLSearchParams({path})}`, schema: z.unknown()};
+}
+
+export function statEntry(path: string): ApiRequest<Entry> {
+  return {path: `/api/files/stat?${new URLSearchParams({path})}`, schema: entry};
+}
+
+/** The response is null if the file has another size. */
+export function getChecksums(path: string, size: number): ApiRequest<readonly string[] | null> {
+  const query = new URLSearchParams({path, size: String(size)});
+  return {path: `/api/files/checksums?${query}`, schema: maybe(z.array(string)), seconds: 60};
 }
 
 const placed = object({path: string});
@@ -121,8 +133,10 @@ export function moveEntry(path: string, to: string): ApiRequest<null> {
   return {path: '/api/files/move', ...change, body: {path, to, overwrite: false}};
 }
 
-export function deleteEntry(path: string, recursive: boolean): ApiRequest<null> {
-  return {path: '/api/files/delete', ...change, body: {path, recursive}};
+export function deleteEntry(path: string, isPermanent: boolean): ApiRequest<null> {
+  return isPermanent
+    ? {path: '/api/files/delete', ...change, seconds: 120, body: {path, recursive: true}}
+    : {path: '/api/files/trash', ...change, body: {path}};
 }
 
 /** Returns the parent directory. The parent of '/' is '/'. */
@@ -132,4 +146,8 @@ export function parentOf(path: string): string {
 
 export function inFolder(folder: string, name: string): string {
   return `${folder === '/' ? '' : folder}/${name}`;
+}
+
+export function nameOf(path: string): string {
+  return path.split('/').at(-1) ?? path;
 }

@@ -1,17 +1,20 @@
-// Filters a directory by a substring of the name.
+// A search field that reports its text when the user pauses, for filters that the server applies.
 
 import {TextInput} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useEffect, useRef, useState} from 'react';
-import {useSay} from '../../shared/words/use-words.tsx';
 
 /** The debounce delay. */
 const pauseMs = 300;
 
-type FilterFieldProps = {readonly value: string; readonly change: (filter: string) => void};
+type FilterFieldProps = {
+  readonly label: string;
+  readonly size?: 'xs' | 'sm';
+  readonly value: string;
+  readonly change: (filter: string) => void;
+};
 
-export function FilterField({value, change}: FilterFieldProps): ReactNode {
-  const say = useSay();
+export function FilterField({label, size = 'xs', value, change}: FilterFieldProps): ReactNode {
   const [typed, setTyped] = useState(value);
   const latest = useRef(change);
   latest.current = change;
@@ -32,11 +35,12 @@ export function FilterField({value, change}: FilterFieldProps): ReactNode {
   return (
     <TextInput
       type="search"
-      size="xs"
-      aria-label={say('files.filter')}
-      placeholder={say('files.filter')}
+      size={size}
+      data-filter
+      aria-label={label}
+      placeholder={label}
       value={typed}
-      maxLength={255}
+      maxLength={200}
       spellCheck={false}
       onChange={(event) => setTyped(event.currentTarget.value)}
     />

@@ -31,7 +31,7 @@ describe.runIf(canBrowse)('the page of files', () => {
     await page.getByRole('searchbox').waitFor();
     return page;
   };
-  const names = (page: Page): Promise<readonly string[]> => page.locator('tbody td:first-child').allInnerTexts();
+  const names = (page: Page): Promise<readonly string[]> => page.locator('tbody td:nth-child(2)').allInnerTexts();
   const choose = (page: Page, name: string, text: string): Promise<void> =>
     page
       .locator('input[type=file]')
