@@ -5,7 +5,7 @@ import {isHpchaError} from '../../../../base/core/error.ts';
 import {systemCode} from '../../../../base/core/system-code.ts';
 import {WebRefusal} from '../../../app/web-refusal.ts';
 import {type Entry, entryOf, type LinkEnd, type ListOrder} from '../../../files/entry.ts';
-import {linkTarget, parsePath, pathOf, uploadFolderName} from '../../../files/path-rules.ts';
+import {internalFolderNames, linkTarget, parsePath, pathOf} from '../../../files/path-rules.ts';
 import {statEntry} from './stat-entry.ts';
 import {storageFailure} from './storage-errors.ts';
 import {type HeldFolder, type Location, openFolder} from './walk.ts';
@@ -88,7 +88,7 @@ function readNames(location: Location, folder: HeldFolder, order: ListOrder): Na
     for (let read = directory.readSync(); read !== null && inFolder < maxNamesRead; read = directory.readSync()) {
       const name = Buffer.from(read.name, 'latin1');
       const shown = name.toString('utf8');
-      if (isFirstRoot && shown === uploadFolderName) continue;
+      if (isFirstRoot && internalFolderNames.includes(shown)) continue;
       inFolder += 1;
       if (wanted !== '' && !comparable(shown).includes(wanted)) continue;
       total += 1;
