@@ -12,7 +12,7 @@ const memoryPolicyKeys = /^(Def|Max)MemPer(CPU|Node)$/i;
 
 /**
  * The largest DefMemPerCPU, in MB, with which a job can use all CPUs of any node. It is undefined if the site has its
- * own memory policy, does not schedule memory, or defines nodes whose size the configuration does not state.
+ * own memory policy, does not schedule memory, or may have nodes of unknown size.
  */
 export function defaultMemoryPerCpu(snapshot: Snapshot, config: ClusterConfig): number | undefined {
   const siteText = siteSlurmText(snapshot, config);
@@ -21,9 +21,10 @@ export function defaultMemoryPerCpu(snapshot: Snapshot, config: ClusterConfig): 
   const schedulesMemory = /memory/i.test(slurmValue(siteSettings, 'SelectTypeParameters') ?? 'CR_Core_Memory');
   const allocatesWholeNodes = /linear/i.test(slurmValue(siteSettings, 'SelectType') ?? '');
   // An Include line may set any of these, in a file that exists only on the hosts.
-  const hasUnknownContent = slurmEntities(siteText, 'NodeName').size > 0 || /^\s*Include\s/im.test(siteText);
+  const hasUnknownContent = /^\s*Include\s/im.test(siteText);
   if (hasOwnPolicy || !schedulesMemory || allocatesWholeNodes || hasUnknownContent) return undefined;
-  const smallest = slurmNodes(config).reduce((least, node) => Math.min(least, memoryPerCpu(node)), Infinity);
+  const nodes = [...slurmNodes(config).map(settingsOf), ...slurmEntities(siteText, 'NodeName').values()];
+  const smallest = nodes.reduce((least, node) => Math.min(least, memoryPerCpu(node)), Infinity);
   return Number.isFinite(smallest) && smallest >= 1 ? smallest : undefined;
 }
 
@@ -35,10 +36,17 @@ export function runsWithoutDefaultMemory(snapshot: Snapshot, config: ClusterConf
   });
 }
 
-function memoryPerCpu(node: SlurmNodeConfig): number {
-  const options = asSettings(node.options);
-  const value = (key: string, fallback: number): number => Number(slurmValue(options, key) || fallback);
-  return Math.floor((value('RealMemory', node.memory) - value('MemSpecLimit', 0)) / value('CPUs', node.cpus));
+function settingsOf({memory, cpus, options}: SlurmNodeConfig): SlurmLine {
+  return [...asSettings({RealMemory: memory, CPUs: cpus}), ...asSettings(options).filter(([, value]) => value !== '')];
+}
+
+/** The fallbacks are those of slurm.conf(5). */
+function memoryPerCpu(node: SlurmLine): number {
+  const value = (key: string, fallback = 1): number => Number(slurmValue(node, key) || fallback);
+  const sockets = value('Sockets', value('Boards') * value('SocketsPerBoard'));
+  const cpus = value('CPUs', value('Procs', sockets * value('CoresPerSocket') * value('ThreadsPerCore')));
+  // Without RealMemory a node has 1 MB, and would reject every job that has a default.
+  return Math.floor((value('RealMemory', 0) - value('MemSpecLimit', 0)) / cpus);
 }
 
 function asSettings(options: Readonly<Record<string, unknown>> = {}): SlurmLine {

@@ -27,6 +27,19 @@ describe('DefMemPerCPU', () => {
     expect(setting({}, nodes)).toEqual(['DefMemPerCPU=2000']);
   });
 
+  it.each([
+    [['NodeName=small[1-2] CPUs=8 RealMemory=800']],
+    [
+      [
+        'NodeName=DEFAULT RealMemory=1700 MemSpecLimit=100',
+        'NodeName=small Sockets=2 CoresPerSocket=4 ThreadsPerCore=2',
+      ],
+    ],
+    [['NodeName=small Boards=2 SocketsPerBoard=2 CoresPerSocket=2 RealMemory=800']],
+  ])('also fits the nodes of slurm.lines: %j', (lines) => {
+    expect(setting({lines})).toEqual(['DefMemPerCPU=100']);
+  });
+
   it("is the site's own value if there is one", () => {
     expect(setting({options: {DefMemPerCPU: 100}})).toEqual(['DefMemPerCPU=100']);
   });
@@ -36,7 +49,7 @@ describe('DefMemPerCPU', () => {
     {options: {defmempernode: 500}},
     {options: {MaxMemPerCPU: 500}},
     {options: {SelectTypeParameters: 'CR_Core'}},
-    {lines: ['NodeName=small CPUs=8 RealMemory=800']},
+    {lines: ['NodeName=unsized CPUs=8']},
     {lines: ['Include /etc/slurm/own.conf']},
     {include: ['/site/memory.conf']},
   ])('is not written with %j', (slurm) => {
