@@ -21,6 +21,7 @@ import {mungeSituation} from './deploy-munge.ts';
 import {pamAdoptRefusals} from './deploy-pam-adopt.ts';
 import {siteRefusals} from './deploy-site.ts';
 import {slurmPaths} from './paths.ts';
+import {trackingRefusals} from './process-tracking.ts';
 
 /** Every reason to refuse, on every controller. */
 export function slurmRefusals(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
@@ -31,6 +32,7 @@ export function slurmRefusals(snapshot: Snapshot, config: ClusterConfig): readon
     ...withoutNodes(config),
     ...withoutSharedState(config),
     ...stateIsMountPoint(config),
+    ...trackingRefusals(snapshot, config),
     ...pamAdoptRefusals(snapshot, config),
     ...passwordRefusals(config),
     ...accountRefusals(snapshot, config),

@@ -73,6 +73,16 @@ export const slurmSetupRecords = defineFindings({
       'cgroup v2에서는 Slurm 22.05 이상을 설치하거나 해당 노드를 systemd.unified_cgroup_hierarchy=0으로 부팅하십시오. 컨테이너에는 쓰기 가능한 cgroup이 필요합니다.',
     ],
   }),
+  SlurmConfinementImpossible: refusal({
+    en: [
+      'Slurm cannot use the cgroups of {nodes}. All nodes share one slurm.conf, so no job on any node would be confined to its cores, memory and GPUs.',
+      'Give those nodes writable cgroups (v2 needs Slurm 22.05 or later), or remove them. To run all jobs unconfined, set slurm.process_tracking: linuxproc.',
+    ],
+    ko: [
+      'Slurm이 {nodes}의 cgroup을 사용할 수 없습니다. 모든 노드가 같은 slurm.conf를 쓰므로 어느 노드의 작업에도 코어, 메모리, GPU 제한이 적용되지 않게 됩니다.',
+      '해당 노드에 쓰기 가능한 cgroup을 제공하거나(v2는 Slurm 22.05 이상 필요) 노드를 제거하십시오. 모든 작업을 제한 없이 실행하려면 slurm.process_tracking: linuxproc로 설정하십시오.',
+    ],
+  }),
   SlurmConfinementPostponed: notice({
     en: [
       'The nodes can confine jobs with cgroups, but jobs stay unconfined because the change could kill those that are running.',

@@ -74,6 +74,21 @@ function mustAwaitIdleNodes(snapshot: Snapshot, config: ClusterConfig): boolean 
   return jobHosts(snapshot, config).some((host) => surveyOf(snapshot, host)?.deployedSlurm?.runsUnconfinedJobs);
 }
 
+/**
+ * `auto` never gives up the confinement of all jobs for some nodes. It goes without only where no node can confine
+ * jobs, or where the deployed cluster does not.
+ */
+export function trackingRefusals(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
+  if (config.slurm.process_tracking !== 'auto' || choosesOwnTracking(snapshot, config) || config.lab) return [];
+  const unable = hostsWithoutCgroups(snapshot, config);
+  const deployed = deployedSlurmChoices(snapshot, config);
+  const hasAbleNodes = unable.length < jobHosts(snapshot, config).length;
+  const wouldLose = deployed.length === 0 ? hasAbleNodes : deployed.some(({usesCgroups}) => usesCgroups);
+  if (unable.length === 0 || !wouldLose) return [];
+  const params = {nodes: compressHostlist(unable)};
+  return [{code: 'SlurmConfinementImpossible', level: 'critical', where: 'cluster', service: 'slurm', params}];
+}
+
 /** Explains why `auto` does not confine jobs, or that it begins to do so on a cluster that has users. */
 export function trackingNotes(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
   if (config.slurm.process_tracking !== 'auto' || choosesOwnTracking(snapshot, config)) return [];

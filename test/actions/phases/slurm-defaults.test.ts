@@ -50,7 +50,21 @@ describe('process_tracking: auto', () => {
     ['cgroup v1', {...fresh, ...v1}, {}, 'cgroup', []],
     ['cgroup v1 and an old Slurm', {...fresh, ...v1, ...jammy}, {}, 'cgroup', []],
     ['both cgroup versions', fresh, {node002: v1}, 'cgroup', []],
-    ['one node with read-only cgroups', fresh, {node002: readOnlyV1}, 'linuxproc', ['SlurmNodesWithoutCgroups']],
+    ['one new node without cgroups', fresh, {node002: readOnlyV1}, undefined, ['SlurmConfinementImpossible']],
+    [
+      'confined nodes that lose their cgroups',
+      {...deployed(), ...readOnlyV1},
+      {},
+      undefined,
+      ['SlurmConfinementImpossible'],
+    ],
+    [
+      'unconfined nodes, one without cgroups',
+      unconfined,
+      {node002: readOnlyV1},
+      'linuxproc',
+      ['SlurmNodesWithoutCgroups'],
+    ],
     ['cgroup v2 and an old Slurm', {...fresh, ...jammy}, {}, 'linuxproc', ['SlurmNodesWithoutCgroups']],
     ['idle unconfined nodes', unconfined, {}, 'cgroup', ['SlurmConfinementBegins']],
     ['a running unconfined job', unconfined, busy, 'linuxproc', ['SlurmConfinementPostponed']],
@@ -58,6 +72,10 @@ describe('process_tracking: auto', () => {
   ])('with %s', (_case, everywhere, byHost, plugin, notes) => {
     const {conf, codes} = plan(everywhere, {}, byHost, twoNodes);
     expect([/ProctrackType=proctrack\/(\w+)/.exec(conf)?.[1], codes]).toEqual([plugin, notes]);
+  });
+
+  it('refuses nothing once the site has chosen linuxproc', () => {
+    expect(plan(fresh, {process_tracking: 'linuxproc'}, {node002: readOnlyV1}, twoNodes).codes).toEqual([]);
   });
 });
 
