@@ -21,12 +21,12 @@ import {fence} from '../slurm/lease/deploy-fence.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {siteSlurmValue} from '../slurm/site-text.ts';
 import {scriptsDirectory, systemdDirectory} from '../web/paths.ts';
+import {chains, healthScript, noHold, prologScript} from './site-programs.ts';
 
-const healthScript = `${scriptsDirectory}/node-health`;
 /** The path in slurm.conf shows whether the site's prolog runs too, so `discover` does not lose that. */
-const prologs = {alone: `${scriptsDirectory}/node-prolog`, withSite: `${scriptsDirectory}/node-and-site-prolog`};
+const prologs = {alone: prologScript, withSite: `${scriptsDirectory}/node-and-site-prolog`};
 
-/** A setting that the site has made in any form is left to the site. */
+/** For a setting that the site has made in any form, see site-programs.ts. */
 export function nodeHealthOptions(
   snapshot: Snapshot,
   config: ClusterConfig,
@@ -40,9 +40,7 @@ export function nodeHealthOptions(
     ...(isUnset('HealthCheckProgram') && isUnset('HealthCheckInterval') && {HealthCheckInterval: interval}),
     ...(isUnset('Prolog') && {Prolog: hasSiteProlog ? prologs.withSite : prologs.alone}),
     // A job is not at fault for a dead mount, so it waits for another node. A site's prolog may rely on the hold.
-    ...(isUnset('Prolog') &&
-      isUnset('SchedulerParameters') &&
-      !hasSiteProlog && {SchedulerParameters: 'nohold_on_prolog_fail'}),
+    ...(isUnset('Prolog') && isUnset('SchedulerParameters') && !hasSiteProlog && {SchedulerParameters: noHold}),
   };
 }
 
@@ -58,10 +56,16 @@ export function nodeHealthSteps(
   const prolog = (path: string, siteProlog: string | null): RootFile =>
     script(path, render('health/node-prolog.sh', {health: healthScript, siteProlog}));
   const prologFiles = [prolog(prologs.alone, null), prolog(prologs.withSite, `${slurmPaths(config).etc}/prolog`)];
+  const chainFiles = chains(snapshot, config).map(({path, isProlog, siteProgram}) =>
+    isProlog
+      ? prolog(path, siteProgram)
+      : script(path, render('health/node-and-site-health.sh', {health: healthScript, siteProgram})),
+  );
   return nodes.map((node) =>
     filesStep(stage, node.hostname, t('install the node health checks'), [
       script(healthScript, render('health/node-health.sh', {...scriptData(snapshot, config, node), ...shared})),
       ...prologFiles,
+      ...chainFiles,
     ]),
   );
 }

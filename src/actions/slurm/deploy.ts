@@ -19,6 +19,7 @@ import {
 import type {ClusterConfig, ComputeNodeConfig} from '../../engine/config/schema.ts';
 import {userChecks} from '../health/deploy-user-checks.ts';
 import {nodeHealthSteps} from '../health/node-health.ts';
+import {chains, withHealthChecks} from '../health/site-programs.ts';
 import {hostnames} from '../hostnames.ts';
 import {packageStep} from '../package-step.ts';
 import type {Phase, PhasePart} from '../phase.ts';
@@ -165,8 +166,9 @@ function statePart(snapshot: Snapshot, config: ClusterConfig): PlanFragment {
 function fileSteps(snapshot: Snapshot, config: ClusterConfig, nodes: readonly ComputeNodeConfig[]): readonly Step[] {
   const stage = 'slurm-ground';
   const tracking = processTracking(snapshot, config);
+  const conf = slurmConf(config, tracking, derivedOptions(snapshot, config)).join('');
   const texts = {
-    slurm: slurmConf(config, tracking, derivedOptions(snapshot, config)),
+    slurm: [withHealthChecks(conf, chains(snapshot, config))],
     cgroup: cgroupConf(config, tracking),
   };
   const paths = slurmPaths(config);
