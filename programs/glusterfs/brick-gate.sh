@@ -1,5 +1,5 @@
 # Records whether the brick may have lost data, and has it marked before glusterd starts if so
-# (docs/volume-repair.md#what-survives-a-power-failure).
+# (docs/development/volume.md#a-power-failure).
 # usage: VERB BRICK_PATH FLUSHED_FILE UNSETTLED_FILE HELD_FILE [COMMAND...]
 #   open   Runs before glusterd. After an unclean boot it creates the file that keeps glusterd from starting.
 #   mark   Runs COMMAND, and then starts glusterd. glusterd is not simply ordered after this, because it comes before

@@ -1,9 +1,9 @@
-# Repairs what Gluster's self-heal daemon leaves behind, and keeps every version that it discards
-# (docs/volume-repair.md). It needs bash, and runs as root on a controller that has the volume mounted.
-# The functions of repair-handles.sh and repair-compare.sh are sent in front of it.
+# Finds what Gluster's self-heal daemon leaves behind, and waits for heals (docs/development/volume.md). The helper
+# `repair-bricks` of EXECUTABLE decides which copy wins, and makes every change to one. This script needs bash, and runs
+# as root on a controller that has the volume mounted.
 # shellcheck shell=bash
 #
-# usage: VERB VOLUME MOUNT_POINT BRICK_PATH STATE_DIRECTORY RUN_DIRECTORY [ARGUMENT...]
+# usage: VERB VOLUME MOUNT_POINT BRICK_PATH STATE_DIRECTORY RUN_DIRECTORY EXECUTABLE [ARGUMENT...]
 #   check STALL_SECONDS One pass, if anything gives a reason for it. Writes the report that `status` reads, which counts
 #                       the pending entries as stalled after so many seconds without progress.
 #   heal STALL_SECONDS  Passes until nothing is pending. Fails after so many seconds without progress.
@@ -12,14 +12,15 @@
 set -u
 export LC_ALL=C
 umask 077
-verb=$1 volume=$2 mount=$3 own_brick=$4 state=$5 run=$6
-shift 6
+verb=$1 volume=$2 mount=$3 own_brick=$4 state=$5 run=$6 executable=$7
+shift 7
 work=$run/gluster-repair
 report=$run/checks/gluster-repair
 kept=$mount/.hpcha/kept
 client_log=/var/log/glusterfs/$(printf %s "${mount#/}" | tr / -).log
 host=$(hostname)
-bricks=() view_pids=() arbiter=-1 is_single_set=false changed=false
+brick_count=0 changed=false
+[ "${executable##*/}" != hpcha-tui ] || installed_helper=1
 declare -A unreadable=()
 
 # Users choose file names, so control characters never reach a terminal or a log.
@@ -28,164 +29,57 @@ fail() { say "$*" >&2; exit 1; }
 gluster_cli() { timeout -k 1 300 gluster --mode=script "$@" 9>&-; }
 is_mounted() { [ "$(timeout -k 1 20 findmnt -rno FSTYPE -M "$mount" | tail -n 1)" = fuse.glusterfs ]; }
 answers_eio() { [[ $(timeout -k 1 20 stat -- "$mount$1" 2>&1 >/dev/null) == *': Input/output error' ]]; }
+require_mount() { is_mounted || fail "$mount is not mounted on $host, so nothing could be repaired. Run: hpcha-tui start --phase 1"; }
 uptime_seconds() { cut -d. -f1 /proc/uptime; }
 
-read_bricks() {
-  local info line
-  info=$(gluster_cli volume info "$volume") || return 1
-  bricks=()
-  while IFS= read -r line; do
-    [[ $line == *' (arbiter)' ]] && arbiter=${#bricks[@]}
-    bricks+=("${line% (arbiter)}")
-  done < <(sed -n 's/^Brick[0-9][0-9]*: //p' <<<"$info")
-  grep -q '^Number of Bricks: 1 x ' <<<"$info" && is_single_set=true
-  [ ${#bricks[@]} -gt 0 ]
+read_bricks() { brick_count=$(gluster_cli volume info "$volume" | grep -c '^Brick[0-9][0-9]*: '); }
+
+# Runs the task $1 of src/controller/bricks/run-repair-helper.ts, which writes its lists to $work or to the directory $2.
+repair_bricks() {
+  HPCHA_TASK=$1 HPCHA_RESULTS=${2:-$work} HPCHA_VOLUME=$volume HPCHA_MOUNT=$mount "$executable" helper repair-bricks 9>&-
 }
 
-# A view is a read-only mount of one brick without replication. It shows that brick's version of every name, and the
-# inode numbers in it are derived from the GFIDs. So one controller can compare all bricks without logging in to them.
-open_views() {
-  local index id deadline=$((SECONDS + 30)) unmounted_ids=() tls=off
-  [ ! -e /var/lib/glusterd/secure-access ] || tls=on
-  [ ${#view_pids[@]} = 0 ] || return 0
-  for index in "${!bricks[@]}"; do
-    # A run that was killed may have left its view behind.
-    umount -l "$work/view$index" 2>/dev/null
-    mkdir -p "$work/view$index"
-    unmounted_ids[index]=$(stat -c %d:%i "$work/view$index")
-    printf '%s\n' 'volume brick' 'type protocol/client' "option remote-host ${bricks[index]%%:/*}" \
-      "option remote-subvolume /${bricks[index]#*:/}" 'option transport-type socket' 'option ping-timeout 10' \
-      'option client-bind-insecure off' "option transport.socket.ssl-enabled $tls" end-volume >"$work/view$index.vol"
-    glusterfs --no-daemon --read-only --aux-gfid-mount --attribute-timeout=0 --entry-timeout=0 --log-level=ERROR \
-      --log-file="$work/view$index.log" --volfile="$work/view$index.vol" "$work/view$index" 9>&- >&2 &
-    view_pids+=($!)
-  done
-  for index in "${!bricks[@]}"; do
-    until id=$(timeout -k 1 10 stat -Lc %d:%i "$work/view$index" 2>/dev/null) && [ "$id" != "${unmounted_ids[index]}" ]; do
-      [ $SECONDS -lt $deadline ] || fail "cannot read the brick ${bricks[index]}; see $work/view$index.log on $host"
-      sleep 0.2
-    done
-  done
+# A brick reaches each file through its handle, the hard link .glusterfs/AA/BB/GFID.
+local_handle() { printf %s "$own_brick/.glusterfs/${1:0:2}/${1:2:2}/$1"; }
+
+# Prints the path, from the volume's root, of the file with the GFID $1. Prints nothing if the local brick lacks it.
+path_of_gfid() {
+  local file attribute link directory
+  file=$(local_handle "$1")
+  # A file records PARENT_GFID/NAME for each of its names. The handle of a directory is a symbolic link to it.
+  attribute=$(getfattr -h -m '^trusted\.gfid2path\.' -- "$file" 2>/dev/null | grep -m 1 '^trusted\.') || return 0
+  IFS= read -rd '' link < <(getfattr -h --absolute-names --only-values -n "$attribute" -- "$file")
+  IFS= read -rd '' directory < <(realpath -qze --relative-to="$own_brick" -- "$(local_handle "${link%%/*}")") || return 0
+  if [ "$directory" = . ]; then printf '/%s\0' "${link#*/}"; else printf '/%s/%s\0' "$directory" "${link#*/}"; fi
 }
 
-# A comparison counts only if every brick was readable to its end.
-require_readable_views() {
-  local index
-  for index in "${!bricks[@]}"; do
-    timeout -k 1 20 ls -f "$work/view$index/" >/dev/null ||
-      fail "the brick ${bricks[index]} disconnected during the repair"
-  done
+# A brick that lacks the GFID handle of an entry does not know that the entry is pending. So the entries listed in the
+# file $1 are written to the volume, where restore-handles.sh on each controller reads them.
+publish_unhealed() {
+  local entry
+  $has_all_bricks && [ -s "$1" ] || return 0
+  while IFS= read -r entry; do
+    if [[ $entry =~ ^\<gfid:([0-9a-f-]{36})\>$ ]]; then path_of_gfid "${BASH_REMATCH[1]}"; else printf '%s\0' "$entry"; fi
+  done <"$1" >"$work/unhealed"
+  timeout -k 1 20 dd status=none if="$work/unhealed" of="$mount/.hpcha/unhealed.$host"
 }
 
-close_views() {
-  local index
-  for index in "${!view_pids[@]}"; do
-    umount -l "$work/view$index" 2>/dev/null
-    kill "${view_pids[index]}" 2>/dev/null
-  done
-  view_pids=()
+# Prints the GFIDs of the local brick's pending files that have no name. `heal info` cannot tell, because it may print
+# the name that a file had. An entry of the index need not have a handle, so find's errors are expected.
+list_nameless_handles() {
+  find "$own_brick"/.glusterfs/indices/{xattrop,dirty} -type f -printf '%f\n' 2>/dev/null | sort -u |
+    sed -nE 's|^([0-9a-f]{2})([0-9a-f]{2})[0-9a-f-]{32}$|\1/\2/&|p' |
+    (cd -- "$own_brick/.glusterfs" && xargs -r sh -c 'find "$@" -maxdepth 0 -type f -links 1 -printf "%f\n"' sh) 2>/dev/null
 }
 
-# Sets ids, types and mtimes, by brick, for the bricks that have the path. A brick that cannot be read is an error.
-read_versions() {
-  local index output
-  ids=() types=() mtimes=()
-  for index in "${!bricks[@]}"; do
-    if output=$(timeout -k 1 20 stat -c '%i %.9Y %F' -- "$work/view$index$1" 2>&1); then
-      read -r "ids[index]" "mtimes[index]" "types[index]" <<<"${output/./}"
-      types[index]=${types[index]/ empty/}
-    elif [[ $output != *': No such file or directory' ]]; then
-      say "cannot read $1 on ${bricks[index]}: ${output##*: }"
-      return 1
-    fi
-  done
-}
-
-count_distinct() { printf '%s\n' "$@" | sort -u | wc -l; }
-
-# A write is acknowledged only by a majority of bricks, so their version wins. Without a majority the newest one does.
-choose_winner() {
-  local index other votes newest=
-  for index in "${!ids[@]}"; do
-    [ "$index" != "$arbiter" ] || continue
-    votes=0
-    for other in "${ids[@]}"; do [ "$other" != "${ids[index]}" ] || votes=$((votes + 1)); done
-    if [ $((2 * votes)) -gt ${#bricks[@]} ]; then newest=$index && break; fi
-    if [ -z "$newest" ] || [ "${mtimes[index]}" -gt "${mtimes[newest]}" ]; then newest=$index; fi
-  done
-  echo "$newest"
-}
-
-keep_version() {
-  local source=$1 place=$2 path=$3
-  mkdir -p -- "$place${path%/*}" && cp -dRT --preserve=mode,ownership,timestamps -- "$source" "$place$path" &&
-    find "$place$path" -type f -exec sync -- {} + && date -u +%FT%TZ >"$place.time" && sync -- "$place.time"
-}
-
-# Copies each version of the path that differs from the winner's to the volume, and syncs it. Nothing is discarded
-# unless this succeeds. A repair that is tried again finds its copy by the GFID and does not make a second one.
-keep_losers() {
-  local path=$1 winner=$2 index source place
-  for index in "${!ids[@]}"; do
-    [ "$index" != "$winner" ] && [ "$index" != "$arbiter" ] || continue
-    source=$work/view$index$path
-    if [ "${types[index]}${types[winner]}" = 'regular fileregular file' ]; then
-      cmp -s -- "$source" "$work/view$winner$path" && continue
-    elif [ "${ids[index]}" = "${ids[winner]}" ]; then
-      continue
-    fi
-    place=$kept/${bricks[index]%%:/*}-${ids[index]}-${mtimes[index]}
-    keep_version "$source" "$place" "$path" || return 1
-    say "kept the version of ${bricks[index]%%:/*} as $place$path"
-  done
-}
-
-take_version() {
-  local path=$1 winner=$2 output
-  keep_losers "$path" "$winner" || { say "left $path alone: its other versions could not be copied to $kept"; return 1; }
-  output=$(gluster_cli volume heal "$volume" split-brain source-brick "${bricks[winner]}" "$path" 2>&1)
-  # The exit code is 0 for some failures, so the text decides.
-  if [[ $output != Healed* && $output != 'GFID split-brain resolved'* ]]; then
-    say "Gluster did not repair $path: $output"
-    return 1
-  fi
-  say "repaired $path with the version of ${bricks[winner]%%:/*}"
-}
-
-repair_name() {
-  local path=$1 before
-  read_versions "$path" || { unreadable[$path]=1 && return; }
-  [ "$(count_distinct "${ids[@]}")" -gt 1 ] || return 0
-  # A name that is being replaced also differs for a moment. A real mismatch survives a lookup through the mount.
-  before=$(declare -p ids)
-  timeout -k 1 20 stat -- "$mount$path" >/dev/null 2>&1
-  read_versions "$path" && [ "$before" = "$(declare -p ids)" ] || return 0
-  # Directories and names of mixed types are left to the operator, because a whole tree would vanish from the volume.
-  if $is_single_set && [ "$(count_distinct "${types[@]}")" = 1 ] && [[ ${types[*]} != directory* ]] &&
-    take_version "$path" "$(choose_winner)"; then
-    changed=true
-  else
-    unreadable[$path]=1
-  fi
-}
-
-# Prints each entry that a brick has in the directory $1, once per brick, in find's format $2.
-list_on_bricks() {
-  local index
-  for index in "${!bricks[@]}"; do
-    [ ! -d "$work/view$index$1/" ] ||
-      find "$work/view$index$1/" -ignore_readdir_race -mindepth 1 -maxdepth 1 ! -name '.glusterfs*' -printf "$2"
-  done
-}
-
-repair_directory() {
-  local directory=${1%/} name
-  # A lookup through the mount makes Gluster create a name on the bricks that lack it.
-  list_on_bricks "$directory" '%f\0' | sort -zu >"$work/names"
-  # Names that fail here are found by the comparison that follows.
-  (cd -- "$mount$directory/" && xargs -0r stat -c '' -- <"$work/names") >/dev/null 2>&1
-  list_on_bricks "$directory" '%i/%f\0' | sort -zu | cut -zd/ -f2 | sort -z | uniq -zd >"$work/names"
-  while IFS= read -rd '' name <&3; do repair_name "$directory/$name"; done 3<"$work/names"
+# A power failure can leave the handle of a deleted or replaced file on a brick. If that file was pending, it stays
+# pending forever, because the other bricks have nothing to heal. Prints the GFID and the former path of some.
+sample_nameless_handles() {
+  local gfid path
+  while IFS= read -r gfid; do
+    IFS= read -rd '' path < <(path_of_gfid "$gfid") || path=
+    printf '%s\0' "$gfid$path"
+  done < <(list_nameless_handles | shuf -n 100)
 }
 
 # Sets has_all_bricks and is_healing, and writes the entries that wait to be healed to $work/pending.
@@ -193,7 +87,7 @@ read_pending() {
   gluster_cli volume heal "$volume" info >"$work/heal-info" 2>&1 ||
     fail "gluster volume heal $volume info failed on $host: $(tail -n 1 "$work/heal-info")"
   has_all_bricks=false is_healing=false
-  [ "$(grep -c '^Status: Connected$' "$work/heal-info")" != ${#bricks[@]} ] || has_all_bricks=true
+  [ "$(grep -c '^Status: Connected$' "$work/heal-info")" != "$brick_count" ] || has_all_bricks=true
   ! grep -q ' - Possibly undergoing heal *$' "$work/heal-info" || is_healing=true
   sed -nE '/^(\/|<gfid:)/{s/ - (Is in split-brain|Possibly undergoing heal) *$//; s/ $//; p}' "$work/heal-info" |
     sort -u >"$work/pending"
@@ -270,16 +164,17 @@ repair_pass() {
   publish_unhealed "$1"
   { cat "$state/unreadable"; find_logged_eio; tr '\n' '\0' <"$1"; } | grep -z '^/' | sort -zu >"$work/paths"
   # Gluster resolves a mismatch only while all bricks are connected. Until then the suspects are remembered.
-  if $has_all_bricks && { [ -s "$work/paths" ] || [ -s "$state/suspects" ]; }; then
-    open_views
+  if $has_all_bricks; then
     { cat "$state/suspects" "$work/paths"; sed -z 's|/[^/]*$||; s|^$|/|' "$work/paths"; } |
-      grep -zvE '/\.\.(/|$)' | sort -zu >"$work/directories"
-    while IFS= read -rd '' path <&4; do repair_directory "$path"; done 4<"$work/directories"
-    require_readable_views
-    : >"$state/suspects"
+      grep -zvE '/\.\.(/|$)' | sort -zu >"$work/subjects"
+    [ ! -s "$1" ] || sample_nameless_handles >>"$work/subjects"
+    if [ -s "$work/subjects" ]; then
+      repair_bricks repair <"$work/subjects" || exit 1
+      : >"$state/suspects"
+      [ ! -s "$work/repaired" ] || changed=true
+      while IFS= read -rd '' path; do unreadable[$path]=1; done <"$work/unrepaired"
+    fi
   fi
-  [ ! -s "$1" ] || remove_nameless_handles
-  close_views
   while IFS= read -rd '' path <&3; do
     ! answers_eio "$path" || unreadable[$path]=1
   done 3<"$work/paths"
@@ -301,9 +196,10 @@ track_progress() {
   stalled_seconds=$(($(uptime_seconds) - $(cat "$work/progress")))
 }
 
-# The report holds only numbers, because every user of the controller can read it.
+# The report holds only numbers, because every user of the controller can read it. With `helper`, it tells plans that the
+# installed executable has the helper that this script calls.
 write_report() {
-  printf '%s\n' "uptime=$(uptime_seconds)" "$@" >"$report.new" && chmod 644 "$report.new" && mv "$report.new" "$report"
+  printf '%s\n' "uptime=$(uptime_seconds)" "$@" ${installed_helper:+helper=1} >"$report.new" && chmod 644 "$report.new" && mv "$report.new" "$report"
 }
 
 report_counts() {
@@ -319,21 +215,14 @@ count_paths() { if [ -e "$1" ]; then tr -cd '\0' <"$1" | wc -c; else echo 0; fi;
 
 # Lists what is left, each with the command that helps.
 explain_rest() {
-  local path index
-  $has_all_bricks && open_views
+  local path
   # The step's result shows the last 12 lines. Where names are unreadable, they are what blocks the other entries.
   if [ -s "$state/unreadable" ]; then sort -z "$state/unreadable"; else tr '\n' '\0' <"$work/lasting"; fi |
     head -zn 2 >"$work/rest"
   while IFS= read -rd '' path <&3; do
-    ids=() types=()
-    if [[ $path == /* ]] && $has_all_bricks && ! read_versions "$path"; then
-      say "Remove it from that brick: docs/volume-repair.md#removing-an-entry-from-a-brick"
-      continue
-    fi
-    for index in "${!ids[@]}"; do
-      say "$path on ${bricks[index]%%:/*}: ${types[index]}, modified $(date -ud "@${mtimes[index]%?????????}" +%FT%TZ)"
-    done
-    if [ "$(count_distinct "${ids[@]}")" -gt 1 ] || grep -qF -- "$path - Is in split-brain" "$work/heal-info"; then
+    : >"$work/mismatched"
+    if [[ $path == /* ]]; then printf '%s\0' "$path" | repair_bricks describe || continue; fi
+    if [ -s "$work/mismatched" ] || grep -qF -- "$path - Is in split-brain" "$work/heal-info"; then
       say "The versions differ. Choose one: hpcha-tui settle-gluster-entry --path $(printf %q "$path") --keep HOST"
     else
       say "$path does not heal. Read why on each controller: grep -E ' [EW] ' /var/log/glusterfs/glustershd.log | tail"
@@ -347,8 +236,7 @@ has_indexed_entries() {
 }
 
 check() {
-  # During an upgrade, the loop of an earlier version calls this script without the argument.
-  local stall_limit=${1:-300}
+  local stall_limit=$1
   request_scan
   if [ -e "$run/gluster-brick-held" ]; then write_report result=holding && return; fi
   # If this pass fails, the report must not go on saying that the brick is held.
@@ -404,7 +292,7 @@ heal() {
     if $is_hopeless || [ $((SECONDS - last_progress)) -ge "$stall_limit" ]; then
       say "The heal makes no progress."
       $has_all_bricks || fail "Not connected: $(awk '/^Brick /{b=$2} /^Status: / && $2 != "Connected" {printf "%s ", b}' "$work/heal-info")"
-      is_mounted || fail "$mount is not mounted on $host, so nothing could be repaired. Run: hpcha-tui start --phase 1"
+      require_mount
       report_counts "$(wc -l <"$work/lasting")"
       explain_rest
       exit 1
@@ -417,22 +305,32 @@ heal() {
   say "Nothing is left to heal."
 }
 
-settle() {
-  local path=$1 index winner=
-  is_mounted || fail "$mount is not mounted on $host, so no version can be kept. Run: hpcha-tui start --phase 1"
+# Each round has the differences healed, and the last one finds none.
+compare() {
+  local count found='' fewest='' idle_rounds=0
+  require_mount
   read_bricks || fail "glusterd on $host does not describe the volume $volume"
-  for index in "${!bricks[@]}"; do [ "${bricks[index]}" != "$2" ] || winner=$index; done
-  [ -n "$winner" ] && [ "$winner" != "$arbiter" ] || fail "$2 is not a data brick of $volume"
-  open_views
-  read_versions "$path" || exit 1
-  [ -n "${ids[winner]:-}" ] || fail "$path does not exist on $2. Give the path from the volume's root, beginning with /"
-  [ "$(count_distinct "${types[@]}")" = 1 ] ||
-    fail "$path has different types on the bricks, which Gluster cannot repair. See docs/volume-repair.md#removing-an-entry-from-a-brick"
-  take_version "$path" "$winner" || exit 1
-  timeout -k 1 20 stat -- "$mount$path" >/dev/null
-  read_versions "$path" || exit 1
-  ! $is_single_set || { [ ${#ids[@]} = ${#bricks[@]} ] && [ "$(count_distinct "${ids[@]}")" = 1 ]; } ||
-    fail "Gluster reported success, but not every brick has $path now. Copy it to a new name on the mount, then delete it."
+  [ "$brick_count" -gt 1 ] || { say "The volume has only one brick." && return; }
+  while :; do
+    say "Listing the files on every brick."
+    repair_bricks compare "$state" </dev/null || exit 1
+    count=$(count_paths "$state/differing")
+    found=${found:-$count}
+    if [ "$count" != 0 ] || [ "$(find_logged_eio | wc -c)" != 0 ]; then heal "$1"; fi
+    [ "$count" != 0 ] || break
+    say "Entries that differed between the bricks: $count"
+    if [ -z "$fewest" ] || [ "$count" -lt "$fewest" ]; then fewest=$count idle_rounds=0; else idle_rounds=$((idle_rounds + 1)); fi
+    [ $idle_rounds = 2 ] || continue
+    head -zn 2 "$state/differing" | repair_bricks describe
+    say "Full list on $host: tr '\0' '\n' <$state/differing"
+    fail "Entries that still differ: $count. See docs/volume-repair.md#files-that-one-brick-has-lost"
+  done
+  say "All bricks have the same names and file sizes. Entries that differed: $found."
+}
+
+settle() {
+  require_mount
+  printf '%s\0' "$1" "$2" | repair_bricks settle || exit 1
   gluster_cli volume heal "$volume" || say "The heal could not be started. Run: hpcha-tui heal-gluster"
 }
 
@@ -444,7 +342,6 @@ record_check() {
 
 finish() {
   local status=$?
-  close_views
   [ "$verb" != check ] || record_check $status
 }
 

@@ -1,18 +1,7 @@
-// Runs programs/glusterfs/repair.sh on three directories as bricks. Hard links stand for equal GFIDs.
+// Runs programs/glusterfs/repair.sh with stand-ins for Gluster and for the helper `repair-bricks`.
 
 import {spawnSync} from 'node:child_process';
-import {
-  existsSync,
-  globSync,
-  linkSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  utimesSync,
-  writeFileSync,
-} from 'node:fs';
+import {globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, utimesSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
@@ -21,28 +10,24 @@ import {isSynced, syncStandIn} from '../support/synced-files.ts';
 
 const fakes = {
   findmnt: 'echo fuse.glusterfs',
-  umount: '[ ! -L "$2" ] || rm "$2"',
   sync: syncStandIn('"$ROOT/synced"'),
   sleep: 'exec /bin/sleep 0.02',
-  glusterfs: 'for view; do :; done; rmdir "$view" && ln -s "$ROOT/brick$(printf %s "$view" | tail -c 1)" "$view"',
+  // Each task records its subjects, and leaves the list that the test has prepared for it.
+  'hpcha-tui': `tr '\\0' '\\n' | sed "s/^/$HPCHA_TASK /" >>"$ROOT/tasks"
+    cd "$HPCHA_RESULTS" && for list in repaired unrepaired mismatched differing; do cat "$ROOT/$list" >$list 2>/dev/null; done
+    [ "$HPCHA_TASK" != compare ] || { echo compare >>"$ROOT/tasks"; [ -e "$ROOT/stays" ] || rm -f "$ROOT/differing"; }`,
   gluster: `case "$*" in
     *'volume info'*) echo 'Number of Bricks: 1 x 3 = 3'; cat "$ROOT/bricks" ;;
     *heal-count) cat "$ROOT/counts" ;;
     *' info') echo >>"$ROOT/listings"; for brick in 0 1 2; do cat "$ROOT/pending"; echo 'Status: Connected'; done ;;
-    *source-brick*) echo "$7" >"$ROOT/source"; : >"$ROOT/pending"
-      from=$ROOT/brick$(printf %s "$7" | cut -c5)$8
-      for brick in 0 1 2; do [ "$from" -ef "$ROOT/brick$brick$8" ] || ln -f "$from" "$ROOT/brick$brick$8"; done
-      echo "GFID split-brain resolved for file $8" ;;
   esac`,
 };
 
-const name = "-a 'file' $(exit) *";
 let root = '';
 
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'hpcha-repair-'));
-  for (const directory of ['brick0', 'brick1', 'brick2', 'mount/.hpcha', 'bin'])
-    mkdirSync(join(root, directory), {recursive: true});
+  for (const directory of ['brick0', 'mount/.hpcha', 'bin']) mkdirSync(join(root, directory), {recursive: true});
   for (const [command, text] of Object.entries(fakes))
     writeFileSync(join(root, 'bin', command), `#!/bin/sh\n${text}\n`, {mode: 0o755});
   writeFileSync(join(root, 'bricks'), 'Brick1: host0:/b\nBrick2: host1:/b\nBrick3: host2:/b\n');
@@ -51,71 +36,40 @@ beforeEach(() => {
 
 afterEach(() => rmSync(root, {recursive: true}));
 
-const onBrick = (brick: number): string => join(root, `brick${brick}`, name);
-
-function addVersion(text: string, modifiedAt: number, first: number, ...others: readonly number[]): void {
-  writeFileSync(onBrick(first), text);
-  utimesSync(onBrick(first), modifiedAt, modifiedAt);
-  for (const other of others) linkSync(onBrick(first), onBrick(other));
-}
-
 function run(verb: string, ...rest: readonly string[]) {
-  const paths = ['mount', 'brick0', 'state', 'run'].map((each) => join(root, each));
+  const paths = ['mount', 'brick0', 'state', 'run', 'bin/hpcha-tui'].map((each) => join(root, each));
   const env = {ROOT: root, PATH: `${root}/bin:${process.env['PATH']}`};
   const argv = ['--norc', '-c', repairProgramText, 'repair', verb, 'data', ...paths, ...rest];
   const {status, stdout, stderr} = spawnSync('bash', argv, {env, encoding: 'utf8', timeout: 50_000});
-  const read = (pattern: string) => globSync(join(root, pattern)).map((file) => readFileSync(file, 'utf8').trim());
-  return {status, output: stdout + stderr, source: read('source')[0], kept: read('mount/.hpcha/kept/*/*').sort()};
+  const tasks = globSync(join(root, 'tasks')).flatMap((file) => readFileSync(file, 'utf8').split('\n').slice(0, -1));
+  return {status, output: stdout + stderr, tasks};
 }
 
-describe('a file whose GFIDs differ', () => {
-  it('gets the version of the majority, and the other version is kept even if it is newer', () => {
-    addVersion('alone', 2000, 0);
-    addVersion('majority', 1000, 1, 2);
-    expect(run('heal', '40')).toMatchObject({status: 0, source: 'host1:/b', kept: ['alone']});
+it('a heal stops waiting for a name that the helper cannot repair, and names the command', () => {
+  for (const list of ['unrepaired', 'mismatched']) writeFileSync(join(root, list), '/work\0');
+  // An entry is examined only in the second round, and the limit must not end the first one.
+  const {status, output, tasks} = run('heal', '5');
+  expect({status, tasks: [...new Set(tasks)]}).toEqual({
+    status: 1,
+    tasks: ['repair /', 'repair /work', 'describe /work'],
   });
-
-  it('gets the newest version when there is no majority', () => {
-    addVersion('old', 1000, 0);
-    addVersion('new', 3000, 1);
-    addVersion('middle', 2000, 2);
-    expect(run('heal', '40')).toMatchObject({status: 0, source: 'host1:/b', kept: ['middle', 'old']});
-  });
-
-  it('never takes its content from the arbiter', () => {
-    writeFileSync(join(root, 'bricks'), 'Brick1: host0:/b\nBrick2: host1:/b\nBrick3: host2:/b (arbiter)\n');
-    addVersion('old', 1000, 0);
-    addVersion('new', 2000, 1);
-    addVersion('', 3000, 2);
-    expect(run('heal', '40')).toMatchObject({status: 0, source: 'host1:/b', kept: ['old']});
-  });
-
-  it('is left alone when the other version cannot be kept', () => {
-    addVersion('alone', 1000, 0);
-    addVersion('majority', 2000, 1, 2);
-    writeFileSync(join(root, 'mount/.hpcha/kept'), '');
-    expect(run('settle', `/${name}`, 'host1:/b')).toMatchObject({
-      status: 1,
-      source: undefined,
-      output: expect.stringContaining('could not be copied'),
-    });
-  });
-
-  it('gets the version that the operator chooses', () => {
-    addVersion('alone', 1000, 0);
-    addVersion('majority', 2000, 1, 2);
-    const result = run('settle', `/${name}`, 'host0:/b');
-    expect(result).toMatchObject({status: 0, source: 'host0:/b', kept: ['majority', 'majority']});
-  });
+  expect(output).toContain('settle-gluster-entry --path /work --keep HOST');
 });
 
-describe('what cannot be repaired automatically', () => {
-  it('leaves directories alone, stops waiting and names the command', () => {
-    for (const brick of [0, 1, 2]) mkdirSync(join(root, `brick${brick}`, 'work'));
-    // An entry is examined only in the second round, and the limit must not end the first one.
-    const {status, source, output} = run('heal', '5');
-    expect({status, source}).toEqual({status: 1, source: undefined});
-    expect(output).toContain('settle-gluster-entry --path /work --keep HOST');
+describe('a comparison', () => {
+  beforeEach(() => {
+    writeFileSync(join(root, 'pending'), '');
+    writeFileSync(join(root, 'differing'), '/lost\0');
+  });
+
+  it('succeeds only after a round without differences', () => {
+    const output = expect.stringContaining('Entries that differed: 1.');
+    expect(run('compare', '40')).toEqual({status: 0, tasks: ['compare', 'compare'], output});
+  });
+
+  it('fails and describes the entries if their number stops falling', () => {
+    writeFileSync(join(root, 'stays'), '');
+    expect(run('compare', '40')).toMatchObject({status: 1, tasks: ['compare', 'compare', 'compare', 'describe /lost']});
   });
 });
 
@@ -158,47 +112,25 @@ it('a check publishes the paths of the entries that stay pending, also where Glu
   writeFileSync(join(root, 'bin/getfattr'), `#!/bin/sh\n${getfattr}\n`, {mode: 0o755});
   writeFileSync(join(root, 'pending'), `/other\n<gfid:${file}> \n<gfid:${unknown}> \n`);
   const lists = () => globSync(join(root, 'mount/.hpcha/unhealed.*')).map((list) => readFileSync(list, 'utf8'));
-  run('check');
+  run('check', '600');
   expect(lists()).toEqual([]);
-  run('check');
+  run('check', '600');
   expect(lists().map((text) => text.split('\0').sort())).toEqual([['', '/other', '/work/a file']]);
 });
 
-describe('a pending GFID handle without a name', () => {
+it('the second check passes a pending handle without a name to the helper', () => {
   const gfid = 'aabb0000-0000-0000-0000-000000000000';
-  const handle = () => join(root, 'brick0/.glusterfs/aa/bb', gfid);
-  const lacking = 'stat: No such file or directory';
-
-  /** Runs two checks, in which the view of each brick gives one of these results for the GFID's link count. */
-  function checkWith(...results: readonly string[]) {
-    for (const each of ['aa/bb', 'indices/xattrop'])
-      mkdirSync(join(root, 'brick0/.glusterfs', each), {recursive: true});
-    writeFileSync(handle(), 'old');
-    writeFileSync(join(root, 'brick0/.glusterfs/indices/xattrop', gfid), '');
-    writeFileSync(join(root, 'pending'), `<gfid:${gfid}> \n`);
-    const cases = results.map((result, brick) => `*view${brick}/.gfid/${gfid}) echo '${result}' ;;`).join(' ');
-    const stat = `#!/bin/sh\ncase "$*" in ${cases} *) exec /usr/bin/stat "$@" ;; esac\n`;
-    writeFileSync(join(root, 'bin/stat'), stat, {mode: 0o755});
-    expect(run('check').kept).toEqual([]);
-    return {kept: run('check').kept, hasHandle: existsSync(handle())};
+  for (const each of ['aa/bb', 'indices/xattrop']) {
+    mkdirSync(join(root, 'brick0/.glusterfs', each), {recursive: true});
+    writeFileSync(join(root, 'brick0/.glusterfs', each, gfid), '');
   }
-
-  it.each([lacking, '0'])('is kept and removed in the second check if another brick answers "%s"', (result) => {
-    expect(checkWith('0', result, lacking)).toEqual({kept: ['old'], hasHandle: false});
-  });
-
-  it.each(['1', 'stat: Transport endpoint is not connected', ''])('stays if another brick answers "%s"', (result) => {
-    expect(checkWith('0', lacking, result)).toEqual({kept: [], hasHandle: true});
-  });
-
-  it('stays if it cannot be kept', () => {
-    writeFileSync(join(root, 'mount/.hpcha/kept'), '');
-    expect(checkWith('0', lacking, lacking)).toEqual({kept: [], hasHandle: true});
-  });
+  writeFileSync(join(root, 'pending'), `<gfid:${gfid}> \n`);
+  expect([run('check', '600').tasks, run('check', '600').tasks]).toEqual([[], [`repair ${gfid}`]]);
 });
 
-it('a check also works without that time, as the loop of an earlier version calls it', () => {
-  expect(run('check').status).toBe(0);
+it('the report says that the installed executable has the helper', () => {
+  run('check', '600');
+  expect(readFileSync(join(root, 'run/checks/gluster-repair'), 'utf8')).toMatch(/^helper=1$/m);
 });
 
 describe('the scan after a boot', () => {
@@ -217,14 +149,14 @@ describe('the scan after a boot', () => {
   ])('syncs its request while the volume is not mounted, if there was %s before', (_, prepare) => {
     prepare();
     writeFileSync(join(root, 'bin/findmnt'), '#!/bin/sh\nexit 1\n');
-    run('check');
+    run('check', '600');
     expect(readFileSync(inState('request'), 'utf8')).toMatch(/^1000 \d+\n$/);
     expect(survives('request')).toBe(true);
   });
 
   it('syncs the directories that it found, because the request is answered only once', () => {
     writeFileSync(join(root, 'bin/gluster'), '#!/bin/sh\nexit 1\n');
-    run('check');
+    run('check', '600');
     expect(readFileSync(inState('suspects'), 'utf8')).toBe('/\0');
     expect(survives('suspects')).toBe(true);
   });

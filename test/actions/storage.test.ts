@@ -9,7 +9,8 @@ import {planRestartGalera} from '../../src/actions/mariadb/restart-galera.ts';
 import {programText} from '../../src/assets.ts';
 import type {GaleraFacts} from '../../src/base/core/facts/galera.ts';
 import type {GlusterBrickFacts} from '../../src/base/core/facts/gluster.ts';
-import type {Snapshot} from '../../src/base/core/snapshot.ts';
+import {readingValue} from '../../src/base/core/reading.ts';
+import {readingOf, type Snapshot} from '../../src/base/core/snapshot.ts';
 import {
   bareSnapshot,
   codesOf,
@@ -144,10 +145,24 @@ describe('heal-gluster', () => {
     expect(stepTitles(plan.steps)).toEqual([
       'start the bricks of server1',
       'wait until the bricks are online',
+      'install the hpcha-tui executable',
       'heal pending entries',
+      'delete the file /usr/local/lib/hpcha/hpcha-tui-for-repair',
       'confirm that nothing is left to heal',
     ]);
     expect(plan.steps.at(-1)?.after).toMatchObject([{name: 'gluster-heal-zero'}]);
+  });
+
+  it('uploads no executable to a controller whose repair service has the helper', () => {
+    const facts = seen({
+      ...readingValue(readingOf(withBricks(), 'glusterfs', 'server1')),
+      repair: {result: 'skipped', hasHelper: true},
+    });
+    const {steps} = planOf(heal(withReadings(withBricks(), 'glusterfs', {server1: facts})));
+    expect(stepTitles(steps)).toEqual(['heal pending entries', 'confirm that nothing is left to heal']);
+    expect(steps[0]?.operation).toMatchObject({
+      act: {argv: expect.arrayContaining(['/usr/local/lib/hpcha/hpcha-tui'])},
+    });
   });
 
   it('force-starts only bricks that are not blank, and does not wait for an unreachable controller', () => {
@@ -184,7 +199,10 @@ describe('heal-gluster', () => {
   it('also repairs on a controller that reports unreadable entries', () => {
     const repair = {result: 'checked', ageSeconds: 1, unreadable: 1, stalled: 0, kept: 0} as const;
     const {steps} = planOf(heal(withReadings(withBricks(), 'glusterfs', {server3: seen({...gluster(), repair})})));
-    expect(steps.filter(({stage}) => stage === 'heal-run').map(({on}) => on)).toEqual(['server1', 'server3']);
+    expect(steps.filter(({title}) => String(title) === 'heal pending entries').map(({on}) => on)).toEqual([
+      'server1',
+      'server3',
+    ]);
   });
 
   it('blames the connection, not glusterd, when no controller is reachable', () => {
@@ -213,7 +231,7 @@ describe('settle-gluster-entry', () => {
   it('uses the named brick as the source, and passes the path as one argument', () => {
     const plan = planOf(settle(withBricks({splitBrain: 1}), 'server3'));
     expect(plan.danger).toBe('destructive');
-    expect(plan.steps[0]?.operation).toMatchObject({
+    expect(plan.steps[1]?.operation).toMatchObject({
       kind: 'exec',
       argv: expect.arrayContaining(['server3:/brick', '/a b']),
     });
@@ -221,7 +239,7 @@ describe('settle-gluster-entry', () => {
 
   it('names the brick as it is registered, even by IP address', () => {
     const plan = planOf(settle(withBricks({splitBrain: 1, registeredAs: '10.0.0.101:/brick'}), 'server1'));
-    expect(plan.steps[0]?.operation).toMatchObject({argv: expect.arrayContaining(['10.0.0.101:/brick'])});
+    expect(plan.steps[1]?.operation).toMatchObject({argv: expect.arrayContaining(['10.0.0.101:/brick'])});
   });
 
   it('accepts an entry that Gluster counts only as waiting to be healed', () => {

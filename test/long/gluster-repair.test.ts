@@ -82,15 +82,12 @@ describe('heal-gluster --full', () => {
     expect(await checksums(host, brick)).toBe(whole);
   });
 
-  it('does not let the larger file of a single brick replace the others', async () => {
+  it('replaces and keeps the larger file of a single brick', async () => {
     const whole = await fillAndDamage('server2', 'echo garbage >>long');
-    const {exitCode, stdout, stderr} = await act(lab.config, cluster, 'heal-gluster', '--full');
-    expect(exitCode).toBe(1);
-    expect(stdout + stderr).toContain('/full-test/long on server2: regular file, 13 bytes');
-    expect(await checksums('server1', brick)).toBe(whole);
-    await on('server2', `find ${brick} -samefile ${brick}/full-test/long -delete`);
     await acted(lab.config, cluster, 'heal-gluster', '--full');
-    expect(await checksums('server2', brick)).toBe(whole);
+    expect([await checksums('server1', brick), await checksums('server2', brick)]).toEqual([whole, whole]);
+    const kept = `${mount}/.hpcha/kept/server2-*`;
+    expect(await on('server1', `cat ${kept}/full-test/long && rm -r ${kept}`)).toBe('long\ngarbage');
   });
 });
 

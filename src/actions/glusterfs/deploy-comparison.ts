@@ -1,5 +1,5 @@
 // Installs what keeps the bricks' contents equal: the gate before glusterd, the comparison after a power failure, and
-// the weekly comparison (docs/volume-repair.md#what-survives-a-power-failure).
+// the weekly comparison (docs/development/volume.md#a-power-failure).
 
 import {programText} from '../../assets.ts';
 import {flushedFile, heldBrickFile, unsettledFile} from '../../base/core/brick-comparison.ts';
@@ -36,7 +36,9 @@ export function gateCommand(verb: 'open' | 'mark' | 'flush' | 'close', config: C
 export function comparisonSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
   const comparesHere = hasReplicatedBrick(on, config) && brickOwners(config)[0]?.hostname === on;
   const timer = unitStep(stage, on, compareTimer, comparesHere);
-  if (!hasReplicatedBrick(on, config)) return [timer];
+  if (config.storage.gluster.replica_count === 1) return [timer];
+  // The repair service needs the executable on a controller without a brick too.
+  if (!hasReplicatedBrick(on, config)) return [programStep(stage, on, config), timer];
   return [
     programStep(stage, on, config),
     filesStep(stage, on, t('install the comparison of the bricks'), files(config)),

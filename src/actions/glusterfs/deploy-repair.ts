@@ -2,10 +2,10 @@
 
 import {programText} from '../../assets.ts';
 import {fullFile, repairStateDirectory, unsettledFile} from '../../base/core/brick-comparison.ts';
+import {executablePath} from '../../base/core/executable-path.ts';
 import type {Step} from '../../base/core/plan.ts';
 import type {HostName} from '../../base/core/service.ts';
 import {t} from '../../base/text/phrases.ts';
-import {glusterNameOf} from '../../engine/config/hosts.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {idempotentProgram} from '../command-operations.ts';
 import {writeStep} from '../file-steps.ts';
@@ -42,7 +42,7 @@ export function storeGuardSteps(stage: string, on: HostName): readonly Step[] {
 }
 
 export function repairSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
-  const {replica_count, mount_point, brick_path} = config.storage.gluster;
+  const {replica_count, volume_name, mount_point, brick_path} = config.storage.gluster;
   const isReplicated = replica_count > 1;
   const stallSeconds = Math.ceil(config.thresholds.heal_pending_warning_minutes * 60);
   const restoreHandles = [handlesScript, mount_point, brick_path];
@@ -51,8 +51,10 @@ export function repairSteps(stage: string, on: HostName, config: ClusterConfig):
     flush: hasReplicatedBrick(on, config) ? gateCommand('flush', config) : [],
     restoreHandles,
     watchSpace: [spaceScript, brick_path, fullFile, unsettledFile, settleUnit, ...restoreHandles, 'all'],
-    wakeRemovals: [wakeScript, glusterNameOf(config, on), brick_path, '/run/hpcha'],
-    check: isReplicated ? [repairScript, ...repairArguments('check', config), String(stallSeconds)] : [],
+    wakeRemovals: [wakeScript, volume_name, brick_path, executablePath],
+    check: isReplicated
+      ? [repairScript, ...repairArguments('check', config, executablePath), String(stallSeconds)]
+      : [],
     seconds: 20,
   });
   const service = render('glusterfs/repair.service', {

@@ -1,5 +1,6 @@
 // The plan of `heal-gluster`: starts offline bricks, repairs GFID mismatches and waits for self-heal to finish.
 
+import {executablePath} from '../../base/core/executable-path.ts';
 import {amendFinding} from '../../base/core/finding.ts';
 import type {PlanResult, Stage, Step} from '../../base/core/plan.ts';
 import {readingValue} from '../../base/core/reading.ts';
@@ -12,7 +13,7 @@ import type {ActionContext} from '../action.ts';
 import {runAlways, waitOnly} from '../command-operations.ts';
 import type {HostStep} from '../plan-fragment.ts';
 import {check, checkOn, step} from '../step.ts';
-import {repairCommand} from './repair-program.ts';
+import {repairCommand, withRepairExecutable} from './repair-program.ts';
 import {hostsWithUnreadableEntries, keptPath} from './repair-results.ts';
 import {blocker, brickTable, healTimeoutMs, lacksDaemon, observedVolume, refused, type Volume} from './volume.ts';
 
@@ -96,18 +97,22 @@ function startSteps(volume: string, on: HostName, offline: Volume['bricks'], bri
 function healSteps(context: ActionContext<HealInput>, volume: Volume, askedOf: HostName): readonly Step[] {
   // Each controller knows only the entries that returned EIO on its own mount.
   const hosts = new Set([askedOf, ...hostsWithUnreadableEntries(context)]);
-  const argv = repairCommand('heal', context.config, String(stallSeconds));
+  const {snapshot, config, input} = context;
+  const stepsOn = (on: HostName, executable: string): readonly Step[] => {
+    const argv = repairCommand('heal', config, executable, String(stallSeconds));
+    const heal: HostStep = {
+      on,
+      title: t('heal pending entries'),
+      operation: {kind: 'verify', act: {via: 'exec', argv, showsProgress: true}},
+      timeoutMs: healTimeoutMs,
+    };
+    const comparison = input.full && on === askedOf ? [compareBricksStep(on, config, executable)] : [];
+    return [heal, ...comparison].map((each) => step({stage: 'heal-run', ...each}));
+  };
   return [
-    ...[...hosts].map((on) =>
-      step({
-        stage: 'heal-run',
-        on,
-        title: t('heal pending entries'),
-        operation: {kind: 'verify', act: {via: 'exec', argv, showsProgress: true}},
-        timeoutMs: healTimeoutMs,
-      }),
+    ...[...hosts].flatMap((on) =>
+      withRepairExecutable(snapshot, {stage: 'heal-run', on}, (executable) => stepsOn(on, executable)),
     ),
-    ...(context.input.full ? [step({stage: 'heal-run', ...compareBricksStep(askedOf, context.config)})] : []),
     step({
       stage: 'heal-confirm',
       on: askedOf,
@@ -120,8 +125,8 @@ function healSteps(context: ActionContext<HealInput>, volume: Volume, askedOf: H
 }
 
 /** Gluster's count of pending heals is also 0 if a brick lacks files that no other brick has marked as missing. */
-export function compareBricksStep(on: HostName, config: ClusterConfig): HostStep {
-  const argv = repairCommand('compare', config, String(stallSeconds));
+export function compareBricksStep(on: HostName, config: ClusterConfig, executable = executablePath): HostStep {
+  const argv = repairCommand('compare', config, executable, String(stallSeconds));
   return {
     on,
     title: t('compare the bricks and restore missing files'),

@@ -7,7 +7,7 @@ import {t} from '../../base/text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {runAlways} from '../command-operations.ts';
 import {step} from '../step.ts';
-import {repairCommand} from './repair-program.ts';
+import {repairCommand, withRepairExecutable} from './repair-program.ts';
 import {hostsWithUnreadableEntries, keptPath} from './repair-results.ts';
 import {blocker, brickName, brickTable, healTimeoutMs, observedVolume, refused, type Volume} from './volume.ts';
 
@@ -46,16 +46,16 @@ export function planSettleEntry(context: ActionContext<SettleInput>): PlanResult
       danger: 'destructive',
       target: config.cluster.name,
       stages: [{id: 'settle', title: t('resolve the split-brain entry'), mode: 'parallel'}],
-      steps: [
+      steps: withRepairExecutable(context.snapshot, {stage: 'settle', on: askedOf}, (executable) => [
         step({
           stage: 'settle',
           on: askedOf,
           title: t('heal {path} from {source}', {source, path: input.path}),
-          ...runAlways(repairCommand('settle', config, input.path, source)),
+          ...runAlways(repairCommand('settle', config, executable, input.path, source)),
           // The other versions are copied first, and may be large.
           timeoutMs: healTimeoutMs,
         }),
-      ],
+      ]),
       mayLose: t('The other versions of {path} are replaced. They are kept in {kept}.', {
         path: input.path,
         kept: keptPath(context),

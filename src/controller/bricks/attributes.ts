@@ -17,7 +17,7 @@ const prefix = 'trusted.afr.';
 /** A brick's own directory and a view of it give access to a GFID in different ways. */
 const isView = ({brick, root}: Copy): boolean => root !== brick.path;
 
-function handleOf(copy: Copy, gfid: string): string {
+export function handleOf(copy: Copy, gfid: string): string {
   return isView(copy) ? `/.gfid/${gfid}` : `/.glusterfs/${gfid.slice(0, 2)}/${gfid.slice(2, 4)}/${gfid}`;
 }
 

@@ -3,43 +3,38 @@
 import type {Attributes} from './attributes.ts';
 import {type Accusations, holdsData, isAccused, isSuspect, majorityOf, nothingPending, survivorOf} from './decide.ts';
 import {type CopySample, firstDifference, type Pace} from './first-difference.ts';
-import {type Copy, type Entry, inBatches, isFile, unlessAbsent, versionsOf, walk} from './walk.ts';
-
-/** What is done through the replicated mount, so that Gluster takes its own locks and keeps its own index. */
-export type Volume = {
-  /** A lookup creates the name on the bricks that lack it, and marks it for a heal. */
-  lookUp(path: string): Promise<void>;
-  /** fsync is a transaction, after which the bricks list a file with accusations in their indexes. */
-  sync(path: string): Promise<void>;
-  keep(copy: Copy, path: string): Promise<void>;
-  /** Two controllers that chose different copies concurrently would cause a split-brain. */
-  exclusively<T>(work: () => Promise<T>): Promise<T>;
-};
+import type {MountedVolume} from './mounted-volume.ts';
+import {type Copy, type Entry, inBatches, isFile, typesDiffer, unlessAbsent, versionsOf, walk} from './walk.ts';
 
 export type Comparison = {
   readonly copies: readonly Copy[];
   /** The number of bricks in the set that store content, whether or not they are among the copies. */
   readonly dataBricks: number;
-  /** After a power failure, only its suspects are read, and a copy is chosen even without a majority. */
+  /** After a power failure or a full disk, only its suspects are read, and a copy is chosen even without a majority. */
   readonly flushedAt: number | undefined;
+  /** Limits the files whose content is read. */
+  readonly readsFile?: (entry: Entry) => boolean;
   readonly attributes: Attributes;
-  readonly volume: Volume;
+  readonly volume: Pick<MountedVolume, 'lookUp' | 'sync' | 'keep' | 'exclusively'>;
   readonly pace: Pace;
 };
 
 export type Difference = {readonly path: string; readonly isRepaired: boolean};
 
 export async function* compareCopies(comparison: Comparison): AsyncGenerator<Difference> {
-  const {copies, flushedAt, pace} = comparison;
+  const {copies, flushedAt, readsFile = () => true, pace} = comparison;
   const bricks = copies.map(({brick}) => brick);
   const isWanted = async (entry: Entry): Promise<boolean> => {
     await pace.rest();
-    if (isIncomplete(entry.versions)) return true;
-    return entry.versions.every(isFile) && (flushedAt === undefined || isSuspect(entry, bricks, flushedAt));
+    if (isIncomplete(entry.versions) || typesDiffer(entry)) return true;
+    const mayDiffer = flushedAt === undefined || isSuspect(entry, bricks, flushedAt);
+    return entry.versions.every(isFile) && mayDiffer && readsFile(entry);
   };
   for await (const batch of inBatches(walk(copies), isWanted)) {
     const pathsOf = (entries: readonly Entry[]) => entries.map(({path}) => path);
     yield* restoreNames(comparison, pathsOf(batch.filter(({versions}) => isIncomplete(versions))));
+    // The mount logs EIO for these, which is how the repair service learns of them.
+    for (const {path} of batch.filter(typesDiffer)) await comparison.volume.lookUp(path);
     const files = await recordsOf(comparison, pathsOf(batch.filter(({versions}) => versions.every(isFile))));
     // Gluster takes an accused file for indexed, even when it creates it on a brick (afr_new_entry_mark_status). The
     // gate cannot index a file that its brick lacks, and one that no index lists would never be healed.
@@ -145,8 +140,9 @@ async function accuse(comparison: Comparison, verdicts: readonly Verdict[]): Pro
     const isStillTrusted = (copy: Copy) => now.trusted.includes(copy) && !wrong.some((each) => each.copy === copy);
     return [{...now, wrong, trusted: trusted.filter(isStillTrusted)}];
   });
-  for (const {path, wrong} of cases)
-    for (const loser of wrong) if (flushedAt === undefined || holdsData(loser)) await volume.keep(loser.copy, path);
+  // A copy that only ends early has nothing that the winner lacks.
+  const isWorthKeeping = (loser: CopySample) => (flushedAt === undefined ? loser.byte !== undefined : holdsData(loser));
+  for (const {path, wrong} of cases) for (const {copy} of wrong.filter(isWorthKeeping)) await volume.keep(copy, path);
   // Every trusted brick records it, so that the accusation outlasts the failure of one of them.
   for (const [index, accuser] of copies.entries()) {
     for (const {brick} of copies) {

@@ -17,7 +17,7 @@ function changedSince({versions}: Entry, flushedAt: number): boolean {
 }
 
 /** `bricks` are in the order of the entry's versions. A missing version is a difference of the parent directory. */
-function sizesDiffer({versions}: Entry, bricks: readonly Brick[]): boolean {
+export function sizesDiffer({versions}: Entry, bricks: readonly Brick[]): boolean {
   const files = versions.filter((version, index) => isFile(version) && bricks[index]?.isArbiter === false);
   return new Set(files.map((version) => version?.size)).size > 1;
 }

@@ -1,13 +1,32 @@
-// What a comparison does through the controller's own mount of the volume.
+// What comparisons and repairs do through the controller's own mount of the volume, and through Gluster's commands.
 
 import {spawn} from 'node:child_process';
 import {once} from 'node:events';
 import {lstat, mkdir, open, writeFile} from 'node:fs/promises';
-import type {Volume} from './compare-copies.ts';
+import {HpchaError} from '../../base/core/error.ts';
+import {systemCode} from '../../base/core/system-code.ts';
+import {runProcess} from '../../base/system/run-process.ts';
 import {readFlags} from './first-difference.ts';
-import {type Copy, pathIn, unlessAbsent} from './walk.ts';
+import type {Brick} from './replica-set.ts';
+import {type Copy, pathIn, printable, unlessAbsent} from './walk.ts';
 
-export function mountedVolume(mount: string): Volume {
+/** Changes go through the replicated mount, so that Gluster takes its own locks and keeps its own index. */
+export type MountedVolume = {
+  /** A lookup creates the name on the bricks that lack it, and marks it for a heal. */
+  lookUp(path: string): Promise<void>;
+  /** fsync is a transaction, after which the bricks list a file with accusations in their indexes. */
+  sync(path: string): Promise<void>;
+  /** Copies a brick's version to the volume and syncs it. Returns where it is, which ends with `name`. */
+  keep(copy: Copy, path: string, name?: string): Promise<string>;
+  /** False also if one of them cannot be read. */
+  haveSameContent(one: Copy, other: Copy, path: string): Promise<boolean>;
+  /** Resolves a split-brain or a GFID mismatch in favour of this brick. */
+  takeVersion(source: Brick, path: string): Promise<void>;
+  /** Two controllers that chose different copies concurrently would cause a split-brain. */
+  exclusively<T>(work: () => Promise<T>): Promise<T>;
+};
+
+export function mountedVolume(volume: string, mount: string): MountedVolume {
   const sync = async (path: string): Promise<void> => {
     const file = await open(pathIn(mount, path), readFlags);
     await file.sync().finally(() => file.close());
@@ -15,7 +34,10 @@ export function mountedVolume(mount: string): Volume {
   return {
     lookUp: (path) => unlessSplitBrain(lstat(pathIn(mount, path))),
     sync: (path) => unlessSplitBrain(sync(path)),
-    keep: (copy, path) => keep(`${mount}/.hpcha/kept`, copy, path),
+    keep: (copy, path, name = path) => keep(`${mount}/.hpcha/kept`, copy, path, name),
+    haveSameContent: async (one, other, path) =>
+      !(await withPaths(['cmp', '-s', '--'], [pathIn(one.root, path), pathIn(other.root, path)])).failed,
+    takeVersion: (source, path) => takeVersion(volume, source, path),
     exclusively: (work) => exclusively(`${mount}/.hpcha/comparison.lock`, work),
   };
 }
@@ -25,29 +47,42 @@ async function unlessSplitBrain(attempt: Promise<unknown>): Promise<void> {
   try {
     await unlessAbsent(attempt);
   } catch (thrown) {
-    if (!(thrown instanceof Error && 'code' in thrown && thrown.code === 'EIO')) throw thrown;
+    if (systemCode(thrown) !== 'EIO') throw thrown;
   }
 }
 
-/** The layout is that of keep_version in programs/glusterfs/repair.sh. */
-async function keep(kept: string, {brick, root}: Copy, path: string): Promise<void> {
-  const source = await open(pathIn(root, path), readFlags);
+/** Node can pass only UTF-8 as an argument, so xargs appends the paths. */
+function withPaths(argv: readonly string[], paths: readonly Buffer[], reject = false) {
+  const input = Buffer.concat(paths.flatMap((path) => [path, Buffer.of(0)]));
+  return runProcess(['xargs', '-0', ...argv], {input, reject});
+}
+
+/** The place depends only on the version, so a repair that is tried again does not make a second copy. */
+async function keep(kept: string, {brick, root}: Copy, path: string, name: string): Promise<string> {
   try {
-    const {ino, mtimeNs, uid, gid, mode} = await source.stat({bigint: true});
-    const place = `${kept}/${brick.host}-${ino}-${mtimeNs}`;
-    await mkdir(pathIn(place, path.slice(0, path.lastIndexOf('/') + 1)), {recursive: true, mode: 0o700});
-    const target = await open(pathIn(place, path), 'w', Number(mode) & 0o777);
-    try {
-      await writeFile(target, source.createReadStream({autoClose: false}));
-      await target.chown(Number(uid), Number(gid));
-      await target.sync();
-    } finally {
-      await target.close();
-    }
+    const {ino, mtimeNs} = await lstat(pathIn(root, path), {bigint: true});
+    const place = `${kept}/${brick.host}-${BigInt.asUintN(64, ino)}-${mtimeNs}`;
+    const target = pathIn(place, name);
+    await mkdir(pathIn(place, name.slice(0, name.lastIndexOf('/') + 1)), {recursive: true, mode: 0o700});
+    await withPaths(['cp', '-dRT', '--preserve=mode,ownership,timestamps', '--'], [pathIn(root, path), target], true);
+    await withPaths(['-I@', 'find', '@', '-type', 'f', '-exec', 'sync', '--', '{}', '+'], [target], true);
     await writeFile(`${place}.time`, `${new Date().toISOString().slice(0, 19)}Z\n`, {mode: 0o600, flush: true});
-  } finally {
-    await source.close();
+    return `${place}${name}`;
+  } catch (thrown) {
+    const reason = printable(String(thrown));
+    const what = `left alone, because the version of ${brick.host} could not be copied to ${kept}: ${reason}`;
+    throw new HpchaError({code: 'command', where: printable(name), what});
   }
+}
+
+async function takeVersion(volume: string, {host, path: brickPath}: Brick, path: string): Promise<void> {
+  const heal = ['timeout', '-k', '1', '300', 'gluster', '--mode=script', 'volume', 'heal', volume];
+  const argv = [...heal, 'split-brain', 'source-brick', `${host}:${brickPath}`];
+  const {stdout, stderr} = await withPaths(argv, [Buffer.from(path, 'latin1')]);
+  // The exit code is 0 for some failures, so the text decides.
+  if (/^(Healed|GFID split-brain resolved)/.test(stdout)) return;
+  const what = `Gluster did not repair it: ${printable(`${stdout} ${stderr}`.trim())}`;
+  throw new HpchaError({code: 'command', where: printable(path), what});
 }
 
 /** The lock ends with the standard input of its holder, and so also when this process is killed. */

@@ -1,4 +1,4 @@
-// The replica set of this controller's brick, read from glusterd's files so that glusterd need not run.
+// The replica sets of the volume, read from glusterd's files so that glusterd need not run.
 
 import {readdir, readFile} from 'node:fs/promises';
 
@@ -11,6 +11,8 @@ export type Brick = {
   readonly isArbiter: boolean;
   /** A volfile that connects to this brick alone. It contains a password. */
   readonly volfile: string;
+  /** More options for the client that mounts this volfile. */
+  readonly clientOptions?: readonly string[];
 };
 
 export type ReplicaSet = {readonly bricks: readonly Brick[]; readonly own: Brick};
@@ -25,28 +27,33 @@ export async function readReplicaSet(volume: string): Promise<ReplicaSet | null>
   const records = await Promise.all(names.map((name) => readFile(`${directory}/bricks/${name}`, 'utf8')));
   const own = records.find((record) => storedValue(record, 'uuid') === uuid);
   if (own === undefined) return null;
-  const volfile = await readFile(`${directory}/trusted-${volume}.tcp-fuse.vol`, 'utf8');
-  return parseReplicaSet(volfile, storedValue(own, 'brick-id') ?? '');
+  return setOf(await readReplicaSets(volume), storedValue(own, 'brick-id') ?? '');
+}
+
+export async function readReplicaSets(volume: string): Promise<readonly (readonly Brick[])[]> {
+  return parseReplicaSets(await readFile(`${store}/vols/${volume}/trusted-${volume}.tcp-fuse.vol`, 'utf8'));
+}
+
+export function setOf(sets: readonly (readonly Brick[])[], ownId: string): ReplicaSet | null {
+  return sets.flatMap((bricks) => bricks.filter(({id}) => id === ownId).map((own) => ({bricks, own})))[0] ?? null;
 }
 
 function storedValue(text: string, key: string): string | undefined {
   return new RegExp(`^${key}=(.*)$`, 'm').exec(text)?.[1];
 }
 
-export function parseReplicaSet(volfile: string, ownId: string): ReplicaSet | null {
+export function parseReplicaSets(volfile: string): readonly (readonly Brick[])[] {
   const sections = volfile.match(/^volume [\s\S]*?^end-volume$/gm) ?? [];
-  const membersOf = (section: string): readonly string[] => setting(section, 'subvolumes')?.split(' ') ?? [];
-  const set = sections.find((each) => setting(each, 'type') === 'cluster/replicate' && membersOf(each).includes(ownId));
-  if (set === undefined) return null;
-  const hasArbiter = setting(set, 'option arbiter-count') === '1';
-  const bricks = membersOf(set).map((id, index, all): Brick => {
-    const section = sections.find((each) => setting(each, 'volume') === id) ?? '';
-    const [host, path] = [setting(section, 'option remote-host'), setting(section, 'option remote-subvolume')];
-    if (host === undefined || path === undefined) throw new Error(`the volfile does not describe the brick ${id}`);
-    return {id, host, path, isArbiter: hasArbiter && index === all.length - 1, volfile: `${section}\n`};
-  });
-  const own = bricks.find(({id}) => id === ownId);
-  return own === undefined ? null : {bricks, own};
+  const bricksOf = (set: string): readonly Brick[] => {
+    const hasArbiter = setting(set, 'option arbiter-count') === '1';
+    return (setting(set, 'subvolumes')?.split(' ') ?? []).map((id, index, all): Brick => {
+      const section = sections.find((each) => setting(each, 'volume') === id) ?? '';
+      const [host, path] = [setting(section, 'option remote-host'), setting(section, 'option remote-subvolume')];
+      if (host === undefined || path === undefined) throw new Error(`the volfile does not describe the brick ${id}`);
+      return {id, host, path, isArbiter: hasArbiter && index === all.length - 1, volfile: `${section}\n`};
+    });
+  };
+  return sections.filter((each) => setting(each, 'type') === 'cluster/replicate').map(bricksOf);
 }
 
 function setting(section: string, name: string): string | undefined {

@@ -1,4 +1,4 @@
-// The helpers `hold-brick`, `settle-bricks` and `compare-bricks` (docs/volume-repair.md#what-survives-a-power-failure).
+// The helpers `hold-brick`, `settle-bricks` and `compare-bricks` (docs/development/volume.md#a-power-failure).
 
 import {existsSync} from 'node:fs';
 import {rm, stat, writeFile} from 'node:fs/promises';
@@ -7,14 +7,14 @@ import {sleep} from '../../base/system/sleep.ts';
 import {writeDurably} from '../../base/system/write-durably.ts';
 import {brickAttributes as attributes} from './attributes.ts';
 import {compareCopies, type Difference} from './compare-copies.ts';
-import type {Pace} from './first-difference.ts';
 import {stopWarningClients, warnClients} from './heal-index.ts';
+import {listOf, log, pace, setting} from './helper-process.ts';
 import {holdBrick} from './hold-brick.ts';
 import {markSuspects} from './mark-suspects.ts';
 import {mountedVolume} from './mounted-volume.ts';
 import {type Brick, type ReplicaSet, readReplicaSet} from './replica-set.ts';
 import {glusterdState, isConnected, isMounted, responds, withViews} from './views.ts';
-import type {Copy} from './walk.ts';
+import {type Copy, printable} from './walk.ts';
 
 const maxLoggedPaths = 100;
 
@@ -48,7 +48,7 @@ export async function runHoldBrick(): Promise<number> {
   return 0;
 }
 
-/** Runs after an unclean boot, until the suspects have been compared on all bricks. */
+/** Runs after an unclean boot or a full disk, until the suspects have been compared on all bricks. */
 export async function runSettleBricks(): Promise<number> {
   const set = await ownReplicaSet();
   if (set !== null) {
@@ -64,10 +64,8 @@ export async function runCompareBricks(): Promise<number> {
   const set = await ownReplicaSet();
   if (set === null) return 0;
   const differences = await compareAll(set, undefined);
-  const list = (wanted: boolean): Buffer =>
-    Buffer.from(differences.map(({path, isRepaired}) => (isRepaired === wanted ? `${path}\0` : '')).join(''), 'latin1');
-  await writeDurably(repairedFile, list(true));
-  await writeDurably(differingFile, list(false));
+  await writeDurably(repairedFile, listOf(differences.filter(({isRepaired}) => isRepaired)));
+  await writeDurably(differingFile, listOf(differences.filter(({isRepaired}) => !isRepaired)));
   return 0;
 }
 
@@ -81,14 +79,14 @@ async function ownReplicaSet(): Promise<ReplicaSet | null> {
 async function compareAll({bricks}: ReplicaSet, flushedAt: number | undefined): Promise<readonly Difference[]> {
   const mount = setting('HPCHA_MOUNT');
   const dataBricks = bricks.filter(({isArbiter}) => !isArbiter).length;
-  const shared = {dataBricks, flushedAt, attributes, volume: mountedVolume(mount)};
+  const shared = {dataBricks, flushedAt, attributes, volume: mountedVolume(setting('HPCHA_VOLUME'), mount)};
   const differences = new Map<string, Difference>();
   let compared: readonly Brick[] = [];
   const isWorthComparing = (serving: readonly Brick[]): boolean =>
     serving.length >= (flushedAt === undefined ? bricks.length : 2) && serving.some((one) => !compared.includes(one));
   const compare = async (copies: readonly Copy[]): Promise<void> => {
     for await (const difference of compareCopies({...shared, copies, pace: pace(flushedAt === undefined)})) {
-      const name = JSON.stringify(Buffer.from(difference.path, 'latin1').toString());
+      const name = printable(difference.path);
       if (differences.size < maxLoggedPaths) log(`${difference.isRepaired ? 'Repairing' : 'Cannot repair'} ${name}`);
       differences.set(difference.path, difference);
     }
@@ -127,29 +125,4 @@ async function whileConnected(copies: readonly Copy[], work: () => Promise<void>
     log('A brick disconnected before the work was finished.');
     return false;
   }
-}
-
-/** The bricks' processes do the reading, so a low priority of this process would not spare them. Pauses do. */
-function pace(isScheduled: boolean): Pace {
-  let workingSince = performance.now();
-  return {
-    // The kernel caches a view's attributes for one second.
-    awaitWrites: async () => void (await sleep(1_100)),
-    rest: async () => {
-      const workedMs = performance.now() - workingSince;
-      if (!isScheduled || workedMs < 100) return;
-      await sleep(2 * Math.min(workedMs, 1_000));
-      workingSince = performance.now();
-    },
-  };
-}
-
-function setting(name: string): string {
-  const value = process.env[name];
-  if (value === undefined) throw new Error(`${name} is not set. Start this helper through its systemd unit.`);
-  return value;
-}
-
-function log(line: string): void {
-  process.stdout.write(`${line}\n`);
 }

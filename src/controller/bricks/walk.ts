@@ -24,9 +24,20 @@ export function pathIn(root: string, path: string): Buffer {
   return Buffer.concat([Buffer.from(root), Buffer.from(path === '' ? '/.' : path, 'latin1')]);
 }
 
+/** Users choose file names, so control characters never reach a terminal or a log. */
+export function printable(path: string): string {
+  return Buffer.from(path, 'latin1')
+    .toString()
+    .replaceAll(/\p{Cc}/gu, '?');
+}
+
 const typeBits = 0o170000;
 export const isDirectory = (version?: Version): boolean => ((version?.mode ?? 0) & typeBits) === 0o040000;
 export const isFile = (version?: Version): boolean => ((version?.mode ?? 0) & typeBits) === 0o100000;
+
+export function typesDiffer({versions}: Entry): boolean {
+  return new Set(versions.flatMap((version) => (version === undefined ? [] : version.mode & typeBits))).size > 1;
+}
 
 /** Users delete and replace entries during a walk, and can nest directories deeper than a path can reach. */
 const absentCodes: readonly unknown[] = ['ENOENT', 'ESTALE', 'ENOTDIR', 'ELOOP', 'ENAMETOOLONG'];
@@ -44,7 +55,7 @@ export function versionsOf(copies: readonly Copy[], path: string): Promise<Entry
   return Promise.all(copies.map(({root}) => unlessAbsent(lstat(pathIn(root, path)))));
 }
 
-const concurrentNames = 64;
+export const concurrentNames = 64;
 
 /** Yields every entry that any copy has, parents first. */
 export async function* walk(copies: readonly Copy[]): AsyncGenerator<Entry> {
@@ -76,7 +87,7 @@ export async function* walk(copies: readonly Copy[]): AsyncGenerator<Entry> {
 /** Gluster's own directories at the root differ from brick to brick. */
 const internalName = /^\.glusterfs(-anonymous-inode-.*)?$/;
 
-async function namesIn(root: string, path: string): Promise<readonly string[]> {
+export async function namesIn(root: string, path: string): Promise<readonly string[]> {
   const names = (await unlessAbsent(readdir(pathIn(root, path), 'latin1'))) ?? [];
   return path === '' ? names.filter((name) => !internalName.test(name)) : names;
 }

@@ -16,12 +16,16 @@ export function parseRepairReport(text: string): GlusterRepairFacts | undefined 
   const files = linesByFile(text);
   const lines = files.get(repairReportFile);
   if (lines === undefined) return undefined;
+  const result = resultOf(lines, wholeNumber(files.get(uptimeFile)?.[0]?.split('.')[0]));
+  return lines.includes('helper=1') ? {...result, hasHelper: true} : result;
+}
+
+function resultOf(lines: readonly string[], now: number | undefined): GlusterRepairFacts {
   if (lines.includes('result=skipped')) return {result: 'skipped'};
   if (lines.includes('result=holding')) return {result: 'holding'};
   const count = (key: string) => wholeNumber(lines.find((line) => line.startsWith(`${key}=`))?.slice(key.length + 1));
   const [writtenAt, unreadable, stalled, kept] = ['uptime', 'unreadable', 'stalled', 'kept'].map(count);
   const comparison = ['repaired', 'differing', 'uncompared'].flatMap((key) => (count(key) ? [[key, count(key)]] : []));
-  const now = wholeNumber(files.get(uptimeFile)?.[0]?.split('.')[0]);
   if (!lines.includes('result=checked') || now === undefined || writtenAt === undefined) return {result: 'failed'};
   if (unreadable === undefined || stalled === undefined || kept === undefined) return {result: 'failed'};
   const ageSeconds = Math.max(0, now - writtenAt);

@@ -43,6 +43,10 @@ describe('parseRepairReport', () => {
     fc.assert(property, options);
   });
 
+  it('says whether the installed executable has the helper, whatever the result is', () => {
+    expect(parseRepairReport(output(['result=skipped', 'helper=1']))).toEqual({result: 'skipped', hasHelper: true});
+  });
+
   it('calls a report failed when any of its lines is damaged', () => {
     const damage = fc.string().filter((text) => !/^\d*$/.test(text));
     const property = fc.property(fc.nat(complete.length - 1), damage, (index, text) => {

@@ -67,7 +67,12 @@ export type GlusterFacts = {
  * `skipped` means that the mount or glusterd was unavailable, which other findings report. `holding` means that glusterd
  * waits after a power failure until the brick is marked.
  */
-export type GlusterRepairFacts =
+export type GlusterRepairFacts = GlusterRepairResult & {
+  /** Whether the installed executable has the helper that the repair calls. */
+  readonly hasHelper?: true;
+};
+
+type GlusterRepairResult =
   | {readonly result: 'skipped'}
   | {readonly result: 'holding'}
   | {readonly result: 'failed'}

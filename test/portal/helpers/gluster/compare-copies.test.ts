@@ -61,6 +61,14 @@ describe('the weekly comparison', () => {
     expect((await compare(bricks)).differences).toEqual([]);
   });
 
+  it('reads only the files that it is limited to, and keeps no copy that only ends early', async () => {
+    const bricks = threeBricks();
+    bricks.write('/read', 'ab', 'a', 'ab');
+    bricks.write('/skipped', 'a', 'b', 'a');
+    const {accused, calls} = await compare(bricks, {readsFile: ({path}) => path === '/read'});
+    expect([accused, calls]).toEqual([['a>b /read', 'c>b /read'], ['sync /read']]);
+  });
+
   it('does not take a write in progress for damage', async () => {
     const bricks = threeBricks();
     bricks.write('/log', 'ab', 'a', 'ab');

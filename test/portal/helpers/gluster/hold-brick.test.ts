@@ -6,7 +6,7 @@ import {describe, expect, it} from 'vitest';
 import {parseDump} from '../../../../src/controller/bricks/attributes.ts';
 import {holdBrick} from '../../../../src/controller/bricks/hold-brick.ts';
 import {markSuspects} from '../../../../src/controller/bricks/mark-suspects.ts';
-import {parseReplicaSet} from '../../../../src/controller/bricks/replica-set.ts';
+import {parseReplicaSets, setOf} from '../../../../src/controller/bricks/replica-set.ts';
 import {brick, gfidOf, threeBricks} from './bricks.ts';
 
 describe('marking', () => {
@@ -97,7 +97,7 @@ describe('parsers', () => {
     fc.assert(property, options);
   });
 
-  it('parseReplicaSet returns the bricks in order, with any client numbers', () => {
+  it('parseReplicaSets returns the bricks in order, with any client numbers', () => {
     const numbers = fc.uniqueArray(fc.nat(30), {minLength: 2, maxLength: 5});
     const property = fc.property(numbers, fc.boolean(), (all, hasArbiter) => {
       const ids = all.map((number) => `v-client-${number}`);
@@ -107,7 +107,7 @@ describe('parsers', () => {
       const arbiter = hasArbiter ? '    option arbiter-count 1\n' : '';
       const set = `volume v-replicate-0\n    type cluster/replicate\n${arbiter}    subvolumes ${ids.join(' ')}\nend-volume\n`;
       const volfile = [...clients, set].join('\n');
-      expect(parseReplicaSet(volfile, ids[1] ?? '')).toMatchObject({
+      expect(setOf(parseReplicaSets(volfile), ids[1] ?? '')).toMatchObject({
         own: {id: ids[1]},
         bricks: ids.map((id, index) => ({
           host: `${id}.example`,
@@ -115,7 +115,7 @@ describe('parsers', () => {
           isArbiter: hasArbiter && id === ids.at(-1),
         })),
       });
-      expect(parseReplicaSet(volfile, 'v-client-99')).toBeNull();
+      expect(setOf(parseReplicaSets(volfile), 'v-client-99')).toBeNull();
     });
     fc.assert(property, options);
   });
