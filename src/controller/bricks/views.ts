@@ -65,6 +65,7 @@ async function openView(brick: Brick, root: string): Promise<readonly View[]> {
   await writeFile(`${root}.vol`, brick.volfile, {mode: 0o600});
   await writeFile(`${root}.log`, '');
   const options = ['--no-daemon', '--aux-gfid-mount', '--direct-io-mode=enable', '--log-level=ERROR'];
+  options.push(...(brick.clientOptions ?? []));
   const client = spawn('glusterfs', [...options, `--log-file=${root}.log`, `--volfile=${root}.vol`, root], {
     stdio: 'ignore',
   });

@@ -23,6 +23,7 @@ export const helperProcesses: Readonly<Record<string, (args: readonly string[]) 
   'hold-brick': async () => (await import('../../controller/bricks/run-brick-helpers.ts')).runHoldBrick(),
   'settle-bricks': async () => (await import('../../controller/bricks/run-brick-helpers.ts')).runSettleBricks(),
   'compare-bricks': async () => (await import('../../controller/bricks/run-brick-helpers.ts')).runCompareBricks(),
+  'repair-bricks': async () => (await import('../../controller/bricks/run-repair-helper.ts')).runRepairBricks(),
   'galera-peer': async () => (await import('../../controller/galera-recovery/run-recovery-peer.ts')).runRecoveryPeer(),
 };
 
