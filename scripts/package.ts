@@ -3,6 +3,7 @@
 
 import {mkdirSync, statSync} from 'node:fs';
 import path from 'node:path';
+import {hookArchitectures, hookLibraries} from './build/hook-libraries.ts';
 import {buildParts, dist} from './package/build-parts.ts';
 import {makeExecutable} from './package/make-executable.ts';
 
@@ -23,6 +24,8 @@ function report(file: string, more = ''): void {
   console.log(`${path.relative(path.dirname(dist), file)}: ${mebibytes} MiB${more}`);
 }
 
+// A release is installed on machines of either architecture.
+if (wanted.has('branch')) hookLibraries(hookArchitectures);
 mkdirSync(outputDirectory, {recursive: true});
 if (!asBuilt) await buildParts();
 if (!asBuilt && (wanted.has('executable') || wanted.has('deb'))) {

@@ -5,6 +5,7 @@ import path from 'node:path';
 import {fileURLToPath} from 'node:url';
 import type {BuildResult} from 'esbuild';
 import {build} from 'esbuild';
+import {hookLibraries} from './hook-libraries.ts';
 import {inlineTemplates} from './inline-templates.ts';
 import {lazyBuiltins} from './lazy-builtins.ts';
 import {quickDrawing} from './quick-drawing.ts';
@@ -68,6 +69,8 @@ export async function bundle(options: BundleOptions): Promise<BuildResult<{metaf
     define: {
       'process.env.NODE_ENV': '"production"',
       'process.env.DEV': '"false"',
+      // See src/controller/supervisor/system/linux.ts.
+      embeddedHookLibraries: JSON.stringify(hookLibraries()),
       ...(options.asScript && {'import.meta': scriptParameter}),
     },
     external: ['cpu-features'],
