@@ -115,6 +115,9 @@ async function launchTwice(requeueOption) {
 
 // Seed 26 of the random campaign found this with a job that started 0.3 s before slurmctld was killed.
 it('a node that refuses the second launch of a job after a failover is undrained, and runs the job', async () => {
+  // With the hold, no job is launched twice.
+  site.edit((document) => document.setIn(['slurm', 'wait_for_replication'], false));
+  await site.run('setup');
   const id = await launchTwice('--requeue');
   await expect.poll(nodeState, {timeout: 30_000}).toBe('mixed');
   // Slurm delays a requeued job by two minutes.
@@ -129,6 +132,8 @@ it('a node that refuses the second launch of a job with --no-requeue is undraine
   await launchTwice('--no-requeue');
   await expect.poll(nodeState, {timeout: 30_000}).toBe('mixed');
   expect(await slurm.on('node001', 'srun --immediate=20 --mem=10 -D /tmp hostname')).toBe('node001');
+  site.edit((document) => document.deleteIn(['slurm', 'wait_for_replication']));
+  await site.run('setup');
   await site.calm();
   await expectNothingLost();
 });

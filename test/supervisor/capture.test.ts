@@ -83,7 +83,7 @@ test('a job that is saved during a capture has its script, also as the first job
 });
 
 test('large scripts are cut into packs of a few MiB, and are not packed again when their jobs are saved', async () => {
-  const {live, capture, packs} = capturing({...linux, gzip: async (bytes) => bytes});
+  const {live, capture, packs} = capturing({...linux, compress: async (parts) => Buffer.concat(parts)});
   saveJobState(live, 1);
   for (let id = 1; id <= 10; id++) submit(live, id, 'x'.repeat(3_500_000));
   const {jobPacks} = await capture.capture();

@@ -16,6 +16,8 @@ test.each([
   [{saveDelayMs: 4000}, 'serve', undefined],
   [{saveDelayMs: 6000}, 'pause', 'save'],
   [{saveDelayMs: 31_000}, 'resign', 'save'],
+  [{holdsMessages: true, saveDelayMs: 60_000, sinceSaveProgressMs: 4000}, 'serve', undefined],
+  [{holdsMessages: true, saveDelayMs: 6000, sinceSaveProgressMs: 6000}, 'pause', 'save'],
   [{diskFault: {ms: 20_000}}, 'serve', undefined],
   [{diskFault: {ms: 31_000}}, 'resign', 'save'],
   [{overdueSaveMs: 25_000}, 'serve', 'save'],

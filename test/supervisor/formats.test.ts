@@ -37,8 +37,8 @@ test.each([
   await expect(decodePack(linux, gzipSync(plain))).rejects.toThrow(message);
 });
 
-test('the stored sample of format 1 unpacks, and a later format is refused by its number', async () => {
-  const sample = join(import.meta.dirname, 'format-1');
+test.each([1, 2])('the stored sample of format %i unpacks, and a later format is refused', async (format) => {
+  const sample = join(import.meta.dirname, `format-${format}`);
   const generation = parseGeneration(readFileSync(join(sample, 'generation.json'), 'utf8'));
   const target = join(temporaryDirectory(), 'state');
   await unpackGeneration(linux, generation, async (id) => readFileSync(join(sample, id)), target);

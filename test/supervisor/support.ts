@@ -120,12 +120,12 @@ export async function threeHosts() {
   return {a, b, c, down, etcd, faults, expireLeases};
 }
 
-export async function beginTerm(host) {
+export async function beginTerm(host, holdsMessages = false) {
   const lease = await HeldLease.acquire(linux, host.etcd, host.settings.host, 4);
   // Its renewals would otherwise go on during other tests of this worker.
   onTestFinished(() => lease.release());
   const prepared = await prepareState(linux, host.replicas, lease.inheritedHead, host.live, jobIdRangeOf(''));
-  const saver = new StateSaver(linux, host.replicas, lease, host.live, prepared);
+  const saver = new StateSaver(linux, host.replicas, lease, host.live, prepared, holdsMessages);
   await saver.beginTerm([]);
   return {lease, prepared, saver, save: (isFinal = false) => saver.save({thorough: true, isFinal})};
 }

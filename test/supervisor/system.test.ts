@@ -21,7 +21,7 @@ function daemonFrom(script) {
   if (script !== null) writeFileSync(slurmctld, `#!/bin/sh\n${script}\n`, {mode: 0o755});
   const settings = {slurmctld, slurmConf: join(directory, 'slurm.conf'), logDirectory: directory};
   const isReady = () => globSync('ready', {cwd: directory}).length === 1;
-  return {daemon: startSlurmctld(linux, settings, {uid: 1, gid: 1}, false), isReady};
+  return {daemon: startSlurmctld(linux, settings, {uid: 1, gid: 1}, {}), isReady};
 }
 
 test.each([

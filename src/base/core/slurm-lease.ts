@@ -7,6 +7,8 @@ export const leasePaths = {
   data: dataDirectory,
   /** StateSaveLocation. It exists only on the host that runs slurmctld. */
   liveState: `${dataDirectory}/state`,
+  /** The library that is preloaded into slurmctld. /run does not allow executable files. */
+  hook: `${dataDirectory}/slurmctld-hook.so`,
   etcdData: '/var/lib/hpcha-etcd',
   /** Mounts and enlarges the images in which `data` and `etcdData` have file systems of their own. */
   diskProgram: '/usr/local/lib/hpcha/slurm-disk',
@@ -50,6 +52,8 @@ export type SupervisorSettings = {
   readonly host: string;
   readonly voters: readonly {readonly host: string; readonly address: string; readonly runsSlurmctld: boolean}[];
   readonly controllerTimeoutSeconds: number;
+  /** `slurm.wait_for_replication`. Absent means true. */
+  readonly waitsForReplication?: boolean;
   readonly slurmConf: string;
   readonly slurmctld: string;
   /** The directory of Slurm's client programs with a trailing slash, or '' where the search path has them. */

@@ -9,7 +9,7 @@ import {lostJobsPut, nameSuccessor} from './lease/records.ts';
 import {pause} from './runtime.ts';
 import {StateCapture} from './state/capture.ts';
 import {droppedJobs} from './state/dropped-jobs.ts';
-import {type Generation, newestFirst, packsOf} from './state/generation.ts';
+import {type Generation, generationFormat, newestFirst, packsOf} from './state/generation.ts';
 import {type JobIdRange, jobIdRangeOf, laterNextId} from './state/job-ids.ts';
 import {type JobFiles, keepLostJobs} from './state/lost-jobs.ts';
 
@@ -39,7 +39,7 @@ export async function replaceHead(access: ClusterAccess, content: StateContent):
       const [newest] = newestFirst([...(head === null ? [] : [head]), ...(await replicas.generations())]);
       const jobIds = await readJobIdRange(access);
       const generation: Generation = {
-        format: 1,
+        format: generationFormat,
         ...lease.holder,
         term: (newest?.term ?? 0) + 1,
         sequence: 0,

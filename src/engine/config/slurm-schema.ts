@@ -64,6 +64,12 @@ export const slurmSchema = z.strictObject({
     .max(600)
     .default(8)
     .describe('Seconds until a standby slurmctld replaces an unresponsive one (SlurmctldTimeout).'),
+  wait_for_replication: z
+    .boolean()
+    .default(true)
+    .describe(
+      'Slurm confirms a change and starts a job only after a majority of the controllers has saved it. With false, submissions are faster, but a failover can lose or repeat the jobs of the last moment.',
+    ),
   slurmd_timeout: z
     .int()
     .min(10)

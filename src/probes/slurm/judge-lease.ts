@@ -83,6 +83,10 @@ export function judgeLeaseHealth(input: JudgeInput, view: SlurmView, lease: Leas
     ...unresponsiveSupervisors.map(
       ({host}): Finding => ({...base, code: 'SlurmSupervisorUnresponsive', where: host, params: {}}),
     ),
+    ...view.hosts.flatMap(({host: where, facts}): readonly Finding[] => {
+      const detail = facts?.lease?.supervisor?.hookFault;
+      return detail === undefined ? [] : [{...base, code: 'SlurmJobsUnprotected', where, params: {detail}}];
+    }),
     ...lease.stores.flatMap(({host: where, replicaError: detail, usesReserve, sharesDisk}): readonly Finding[] => [
       ...(detail === null ? [] : [{...base, code: 'SlurmReplicaIncomplete', where, params: {detail}} as const]),
       ...(usesReserve ? [{...base, code: 'SlurmDiskReserveInUse', where, params: {}} as const] : []),
@@ -94,9 +98,6 @@ export function judgeLeaseHealth(input: JudgeInput, view: SlurmView, lease: Leas
 
 const maxNamedJobs = 5;
 
-/**
- * Slurm acknowledges a job up to 5 s before saving it. Losing such jobs in a failover is expected, so it is only info.
- */
 function judgeLostJobs({cause, at, host, directory, count, jobs}: LostJobsReport): Finding {
   const named = jobs.slice(0, maxNamedJobs).map(({id, user}) => `${id} (${user ?? '?'})`);
   const raw = jobs
@@ -117,7 +118,7 @@ function judgeLostJobs({cause, at, host, directory, count, jobs}: LostJobsReport
     remedy: 'acknowledge-lost-jobs',
   } as const;
   return cause === 'failover'
-    ? {...common, code: 'SlurmJobsNotSaved', level: 'info'}
+    ? {...common, code: 'SlurmJobsNotSaved', level: 'warning'}
     : {...common, code: 'SlurmQueueShrank', level: 'critical'};
 }
 

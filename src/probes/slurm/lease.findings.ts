@@ -140,12 +140,26 @@ export const slurmLeaseRecords = defineFindings({
       ko: '경고: 두 디렉터리 중 하나가 /var/lib과 같은 파일 시스템에 있는 경우.',
     },
   }),
+  SlurmJobsUnprotected: withAdvice({
+    en: [
+      'slurmctld on {host} acknowledges jobs up to 5 s before it saves them, so a failover can lose or repeat jobs: {detail}.',
+      'Check that Slurm is version 20.11 to 25.11 without TLS, and that /var/lib/hpcha-slurm is not mounted with noexec. Then run takeover-slurm.',
+    ],
+    ko: [
+      '{host}의 slurmctld가 작업을 저장하기 최대 5초 전에 접수를 알리므로 페일오버 때 작업이 사라지거나 다시 실행될 수 있습니다: {detail}.',
+      'Slurm 버전이 20.11~25.11이고 TLS를 쓰지 않는지, /var/lib/hpcha-slurm이 noexec로 마운트되지 않았는지 확인하십시오. 그런 다음 takeover-slurm을 실행하십시오.',
+    ],
+    rule: {
+      en: 'Warning if the supervisor could not prove, when slurmctld started, that its hook forces saves and sees replies.',
+      ko: '경고: slurmctld를 시작할 때 훅이 저장을 강제하고 응답을 감지하는지 슈퍼바이저가 확인하지 못한 경우.',
+    },
+  }),
   SlurmJobsNotSaved: {
     en: 'Jobs that Slurm accepted just before a failover were not saved and must be submitted again ({count}, reported {time}): {jobs}. Their scripts are in {scripts}',
     ko: '페일오버 직전에 접수된 작업이 저장되지 않아 다시 제출해야 합니다({count}개, {time} 보고): {jobs}. 스크립트는 {scripts}에 있습니다',
     rule: {
-      en: 'Info if, after a failover, the directory of a job exists but the job is not in the saved state. It stays until it is acknowledged.',
-      ko: '정보: 페일오버 뒤 작업 디렉터리는 있으나 저장된 상태에 그 작업이 없는 경우. 확인 처리할 때까지 유지됩니다.',
+      en: 'Warning if, after a failover, the directory of a job exists but the job is not in the saved state. It stays until it is acknowledged.',
+      ko: '경고: 페일오버 뒤 작업 디렉터리는 있으나 저장된 상태에 그 작업이 없는 경우. 확인 처리할 때까지 유지됩니다.',
     },
     advice: {
       remedy: {

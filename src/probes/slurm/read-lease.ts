@@ -20,6 +20,7 @@ const supervisorSchema = z.object({
   role: z.enum(supervisorRoles),
   problem: z.object({kind: z.enum(supervisorProblems), detail: z.string()}).nullable(),
   isDiskHung: z.literal(true).exactOptional(),
+  hookFault: z.string().exactOptional(),
 });
 
 const storeSchema = z.object({

@@ -1,7 +1,6 @@
 // The Slurm lease on real controllers: switchover, failover, fencing on the compute node, and a damaged state.
 
 import {afterAll, beforeAll, expect, it} from 'vitest';
-import {leasePaths} from '../../../src/base/core/slurm-lease.ts';
 import type {Lab} from '../../../src/lab/handle.ts';
 import {acted} from '../support/acts.ts';
 import {statusOf, untilCalm} from '../support/cli.ts';
@@ -39,35 +38,18 @@ it('a restart of the active controller keeps the jobs of the last second, skips 
   await slurm.expectRuns(ids.at(-1));
 });
 
-it('after a crash, a cancelled job stays cancelled, and each acknowledged job is in the queue or is reported with its owner and script', async () => {
+it('a crash immediately after a submission and a cancellation loses neither, and reports no lost job', async () => {
   const before = await slurm.active();
   const [cancelled] = await slurm.submitHeld(name, 1);
-  await slurm.untilSaved(cancelled);
-  const printSaveTime = `stat -c %y ${leasePaths.liveState}/job_state`;
-  const savedQueue = () => slurm.on(before, printSaveTime);
-  const beforeCancelling = await savedQueue();
-  await slurm.on('node001', `scancel ${cancelled}`);
-  await expect.poll(savedQueue, {timeout: 30_000, interval: 500}).not.toBe(beforeCancelling);
-  // Slurm saves at most every 5 s, so of two jobs that follow a save the second is not saved at once.
-  await slurm.untilSaved((await slurm.submitHeld(name, 1))[0]);
-  const submit = `sbatch --parsable --hold --job-name=${name} --output=/dev/null --wrap 'echo lost'`;
-  // On a slow host those 5 s may be over. So slurmctld is killed only after a submission that no save has followed.
-  const crash = `pid=$(pgrep -x slurmctld); ${submit}; ${submit}
-    while saved=$(${printSaveTime} 2>&1); ${submit} && kill -STOP $pid; do
-      [ "$(${printSaveTime} 2>&1)" != "$saved" ] || { kill -KILL $pid; exit; }
-      kill -CONT $pid
-    done; exit 1`;
+  const submit = `sbatch --parsable --hold --job-name=${name} --output=/dev/null --wrap true`;
+  const crash = `pid=$(pgrep -o -x slurmctld) && ${submit} && ${submit} && scancel ${cancelled} && kill -KILL $pid`;
   const ids = (await slurm.on(before, crash)).split('\n');
-  const after = await slurm.active(controllers.filter((host) => host !== before));
+  await slurm.active(controllers.filter((host) => host !== before));
   const queued = await slurm.queued(name);
-  const lost = ids.filter((id) => !queued.includes(id));
-  expect(lost).not.toEqual([]);
+  expect(queued).toEqual(expect.arrayContaining(ids));
   expect(queued).not.toContain(cancelled);
-  await expect.poll(() => finding('SlurmJobsNotSaved'), {timeout: 20_000}).toBeDefined();
-  for (const id of lost) {
-    expect((await finding('SlurmJobsNotSaved')).what).toContain(`${id} (root)`);
-    expect(await slurm.on(after, `cat /var/lib/hpcha-slurm/lost-jobs/${id}/script`)).toContain('echo lost');
-  }
+  expect(await finding('SlurmJobsUnprotected')).toBeUndefined();
+  expect(await finding('SlurmJobsNotSaved')).toBeUndefined();
   expect(Number((await slurm.submitHeld(name, 1))[0])).toBeGreaterThan(Number(ids.at(-1)));
   await expectLongJobRuns();
 });

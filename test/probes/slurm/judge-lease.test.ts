@@ -76,7 +76,12 @@ test.each([
   ],
   ['a disk is shared', {on: {server3: {store: {sharesDisk: true}}}}, ['warning SlurmDiskShared server3']],
   ['a disk is full', {on: {server3: {store: {usesReserve: true}}}}, ['warning SlurmDiskReserveInUse server3']],
-  ['a failover lost jobs', {store: {lostJobs: [lostJobs]}}, ['info SlurmJobsNotSaved cluster acknowledge-lost-jobs']],
+  [
+    'a failover lost jobs',
+    {store: {lostJobs: [lostJobs]}},
+    ['warning SlurmJobsNotSaved cluster acknowledge-lost-jobs'],
+  ],
+  ['the hook does not work', {on: {server1: {supervisor: {hookFault: 'x'}}}}, ['warning SlurmJobsUnprotected server1']],
   [
     'a restore dropped jobs',
     {store: {lostJobs: [{...lostJobs, cause: 'restore'}]}},

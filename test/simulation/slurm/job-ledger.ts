@@ -1,4 +1,6 @@
 // Follows every job that Slurm acknowledged, and checks what may be lost and what must be reported.
+//
+// Nothing may be lost or run twice until an operator restores a state, or a term runs without the hold.
 
 import type {LostJobsReport} from '../../../src/base/core/facts/slurm-lease.ts';
 import {leasePaths} from '../../../src/base/core/slurm-lease.ts';
@@ -25,10 +27,35 @@ export class JobLedger {
   readonly #readPacks = [new Set(), new Set()];
   #unsaved: Change[] = [];
   #unreplicated: {daemon: Slurmctld; save: Save; at: number}[] = [];
+  readonly #cancelled = new Set<number>();
+  readonly #started = new Set<number>();
+  readonly #completed = new Set<number>();
   #wasRestored = false;
+  #wasHoldOff = false;
 
   constructor(world: World) {
     this.#world = world;
+  }
+
+  get isProtected(): boolean {
+    return !this.#wasRestored && !this.#wasHoldOff;
+  }
+
+  holdIsOff(termBeganAt: number): void {
+    const {observer, setup} = this.#world;
+    if (setup.hook === 'holds' && !observer.troubles.hadFault(termBeganAt))
+      observer.fail('a hook that works is used', 'a term has begun without the hold');
+    this.#wasHoldOff = true;
+  }
+
+  started(id: number): void {
+    const guarantee = this.#completed.has(id) ? 'a finished job does not run again' : 'no job starts twice';
+    if (this.isProtected && this.#started.has(id)) this.#world.observer.fail(guarantee, `job ${id} is launched again`);
+    this.#started.add(id);
+  }
+
+  completed(id: number): void {
+    this.#completed.add(id);
   }
 
   acknowledged(daemon: Slurmctld, id: number): void {
@@ -37,7 +64,7 @@ export class JobLedger {
     if (this.#acknowledged.has(id))
       observer.fail('no job ID is issued twice', `${daemon.host.name} issued ${id} again`);
     this.#acknowledged.add(id);
-    this.#unsaved.push({daemon, id, isQueued: true, at: scheduler.now});
+    if (!this.#ended.has(id)) this.#noteChange({daemon, id, isQueued: true, at: scheduler.now});
     const oldest = this.#unreplicated.find((each) => each.daemon === daemon);
     const lateMs = oldest === undefined ? 0 : daemon.host.now() - Math.max(oldest.at, daemon.continuedAt);
     if (lateMs > maxReplicationMs + leaseSeconds * 1000 && daemon.host.gate.term !== null)
@@ -46,7 +73,12 @@ export class JobLedger {
 
   cancelled(daemon: Slurmctld, id: number): void {
     daemon.host.log(`slurmctld cancels job ${id}`);
-    this.#unsaved.push({daemon, id, isQueued: false, at: this.#world.scheduler.now});
+    this.#cancelled.add(id);
+    this.#noteChange({daemon, id, isQueued: false, at: this.#world.scheduler.now});
+  }
+
+  #noteChange(change: Change): void {
+    if (this.#world.observer.savedQueue?.queue.has(change.id) !== change.isQueued) this.#unsaved.push(change);
   }
 
   ended(id: number): void {
@@ -76,12 +108,14 @@ export class JobLedger {
   }
 
   restored(): void {
-    this.#wasRestored = this.#acknowledged.size > 0;
+    this.#wasRestored = this.#world.hosts.some(({daemon}) => daemon !== null);
     this.#unsaved = [];
   }
 
   /** A report lists only its first jobs. Its directory has all of them. */
   reported(report: LostJobsReport): void {
+    if (this.isProtected && report.cause === 'failover')
+      this.#world.observer.fail('only acknowledged jobs are reported as lost', `job ${report.jobs[0].id} is`);
     const {disk} = this.#world.hosts.find(({name}) => name === report.host);
     const ids =
       report.count > report.jobs.length ? [...disk.find(report.directory).names] : report.jobs.map(({id}) => id);
@@ -99,6 +133,13 @@ export class JobLedger {
 
   termBegan(daemon: Slurmctld): void {
     const {observer} = this.#world;
+    const lost = [...this.#acknowledged].find((id) => !daemon.queue.has(id) && !this.#ended.has(id));
+    const back = [...this.#cancelled].find((id) => daemon.queue.has(id));
+    if (this.isProtected && (lost ?? back) !== undefined)
+      observer.fail(
+        'an acknowledged change survives',
+        lost === undefined ? `job ${back} is back` : `job ${lost} is lost`,
+      );
     for (const {id, isQueued, at} of this.#unsaved)
       if (daemon.queue.has(id) !== isQueued && !observer.troubles.hadFault(at))
         observer.fail('an orderly stop loses nothing', `job ${id} is ${isQueued ? 'lost' : 'back'}`);

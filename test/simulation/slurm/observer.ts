@@ -113,6 +113,11 @@ export class Observer {
     this.jobs.checkScripts(daemon);
   }
 
+  daemonSaved(daemon: Slurmctld, save: Save): void {
+    this.jobs.saved(daemon, save);
+    this.#announce('capture');
+  }
+
   daemonStopping({host, termId}: Slurmctld): void {
     const {beganAt, isAskedToEnd, isUntimed, rank} = this.#terms.get(termId);
     const wasRevokedAtStart = isUntimed && rank === undefined;
@@ -161,6 +166,7 @@ export class Observer {
     else if (!descendsFrom(queue, this.savedQueue))
       this.fail('the state never goes back', `${name} lacks what ${generationName(this.head)} had saved`);
     else if (term.rank === undefined) this.#checkStart(term.daemon, queue);
+    if (term.daemon !== undefined && !head.holdsMessages) this.jobs.holdIsOff(term.beganAt);
     term.rank ??= ++this.#ranks;
     this.head = head;
     this.savedQueue = queue;

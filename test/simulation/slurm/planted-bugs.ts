@@ -3,6 +3,38 @@
 /** The search starts at `firstSeed`, which is known to fail. That only saves time. */
 export const plantedBugs = [
   {
+    bug: 'a reply that is released before the commit',
+    guarantee: 'an acknowledged change survives',
+    firstSeed: 1,
+    file: 'active/save-loop.ts',
+    from: 'const isCommitted =',
+    to: 'if (ticket !== null) hook.release(ticket); const isCommitted =',
+  },
+  {
+    bug: 'a launch that does not wait for a save',
+    guarantee: 'no job starts twice',
+    firstSeed: 1,
+    file: 'hook/passing-messages.ts',
+    from: 'SRUN_PING: 7001',
+    to: 'REQUEST_BATCH_JOB_LAUNCH: 4005',
+  },
+  {
+    bug: 'a completion that does not wait for a save',
+    guarantee: 'a finished job does not run again',
+    firstSeed: 1,
+    file: 'hook/passing-messages.ts',
+    from: 'SRUN_PING: 7001',
+    to: 'REQUEST_COMPLETE_BATCH_SCRIPT: 5018',
+  },
+  {
+    bug: 'a successor that does not let the nodes register',
+    guarantee: 'a job that never arrived is requeued',
+    firstSeed: 1,
+    file: 'active/node-sweep.ts',
+    from: 'hook.pingNodes();',
+    to: '',
+  },
+  {
     bug: 'a commit that ignores the lease',
     guarantee: 'only the holder changes the state',
     firstSeed: 18,

@@ -62,8 +62,8 @@ export class ProgramRun {
       },
       // The status files are made when they are read, and not twice a second.
       files: {...files, readFile: (path, encoding) => host.readStatus(path) ?? files.readFile(path, encoding)},
-      gzip: async (bytes) => bytes,
-      gunzip: async (bytes) => bytes,
+      compress: async (parts) => Buffer.concat(parts),
+      decompress: async (bytes) => bytes,
       sha256: async (bytes) => hash('sha256', bytes),
       httpsClient: () => world.network.clientOf(process),
       async serveHttps(port, _, handle) {
@@ -79,11 +79,13 @@ export class ProgramRun {
         return isAccepted === true;
       },
       run: (program, args, options) => runProgram(process, children, program, args, options),
-      startDaemon() {
-        const daemon = new Slurmctld(host, lastId);
+      hookLibrary: () => Buffer.from('hook'),
+      startDaemon(_program, _args, {env, onChannelLine}) {
+        const daemon = new Slurmctld(host, lastId, env, lineSender(process, onChannelLine));
         host.daemon = daemon;
         const exit = new Promise((resolve) => void daemon.exit.then((end) => process.deliver(() => resolve(end))));
-        return {exit, kill: (name) => daemon.signal(name)};
+        const sendChannelLine = lineSender(daemon.process, (line) => daemon.hook.obey(line));
+        return {exit, kill: (name) => daemon.signal(name), sendChannelLine};
       },
       onSignal: (name, listener) => {
         const entry = {name, listener};
@@ -97,6 +99,15 @@ export class ProgramRun {
       keepHeapSmall: () => undefined,
     };
   }
+}
+
+/** The lines keep their order, although the events of a frozen process do not. */
+function lineSender(receiver: Process, receive: (line: string) => void): (line: string) => void {
+  const lines: string[] = [];
+  return (line) => {
+    lines.push(line);
+    receiver.after(receiver.host.world.random.integer(0, 1), () => receive(lines.shift()));
+  };
 }
 
 /** Null if there is no response. The kernel accepts a connection for a process that is stopped. */

@@ -17,9 +17,15 @@ function query(host: Host, respond: (daemon: Slurmctld) => Output): Promise<stri
 function scontrol(daemon: Slurmctld, [command, first]: readonly string[]): Output {
   if (command === 'ping') return `Slurmctld(primary) at ${daemon.host.name} is UP`;
   if (command === 'show') return `NEXT_JOB_ID             = ${daemon.nextJobId}`;
+  if (command === 'requeue')
+    return new Promise((_, reject) => {
+      void daemon.withQueue(() => {
+        daemon.requestSave();
+        daemon.hook.send('requeue', () => reject(failure('Invalid job id specified')));
+      });
+    });
   return daemon.withQueue(() => {
     daemon.requestSave();
-    if (command === 'requeue') throw failure('Invalid job id specified');
     for (const node of daemon.drained) if (first.split(/[=,]/).includes(node.name)) daemon.drained.delete(node);
     return '';
   });
@@ -43,7 +49,7 @@ const programs: Record<string, (host: Host, args: readonly string[]) => Output |
   squeue: (host) => query(host, (daemon) => daemon.withQueue(() => [...daemon.queue.keys()].join('\n'))),
   sdiag: (host) =>
     query(host, ({cancellations}) => (cancellations === 0 ? '' : `REQUEST_KILL_JOB ( 5032) count:${cancellations}`)),
-  ...Object.fromEntries(['munge', 'chown', 'id', 'sync'].map((name) => [name, () => ''])),
+  ...Object.fromEntries(['slurmctld', 'munge', 'chown', 'id', 'sync'].map((name) => [name, () => ''])),
 };
 
 /** The program takes effect some time after its start. `children` can be frozen without `parent`, and the reverse. */

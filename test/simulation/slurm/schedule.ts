@@ -10,6 +10,8 @@ export type Setup = {
   /** `old`: before 3.4.31 and 3.5.13, with the paths of 3.3. */
   readonly etcd: 'old' | 'new';
   readonly state: 'empty' | 'imported' | 'about to wrap';
+  /** `counts`: with `wait_for_replication: false`. `unsupported`: with Slurm 26.05. */
+  readonly hook: 'holds' | 'counts' | 'unsupported';
   /** The mean time between submissions; 0 for none. */
   readonly submitEveryMs: number;
   readonly runsJobs: boolean;
@@ -40,6 +42,7 @@ export function draw(random: Random): {setup: Setup; steps: Step[]} {
     controllerTimeout: random.pick([5, 8, 8, 8, 16]),
     etcd: random.chance(0.6) ? 'old' : 'new',
     state: random.pick(['empty', 'imported', 'imported', 'about to wrap']),
+    hook: random.pick(['holds', 'holds', 'holds', 'counts', 'unsupported']),
     submitEveryMs: isHealthy ? 0 : random.pick([0, 400, 1500, 1500]),
     runsJobs: random.chance(0.5),
     idleMs: random.chance(isHealthy ? 0.5 : 0.005) ? 130_000 : 0,

@@ -11,6 +11,9 @@ import {World} from './world.ts';
 
 const recoveryMs = 45_000;
 
+/** The grace period for a launch, and then one cycle of pings. */
+const registrationMs = 60_000;
+
 /** A command that fails may leave its request for a handover in etcd, where it expires after this time. */
 const abandonedRequestMs = 90_000;
 
@@ -118,6 +121,13 @@ async function recover(world: World): Promise<void> {
     return ailment(world) ?? (isAccepted ? null : 'no job is accepted');
   });
   observer.jobs.checkFalseReports(world.anyServing());
+  if (!observer.jobs.isProtected) return;
+  // A launch that is only held at this moment arrives soon, so the jobs are those that were missing at first.
+  const missing = world.anyServing().missingJobs;
+  await runUntil(world, 'a job that never arrived is requeued', registrationMs, () => {
+    const id = world.anyServing()?.missingJobs.find((each) => missing.includes(each));
+    return id === undefined ? null : `job ${id} is running on no node`;
+  });
 }
 
 async function run({seed, setup, steps}: Schedule<Setup, Step>, trace: Trace): Promise<void> {

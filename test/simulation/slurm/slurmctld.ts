@@ -2,6 +2,7 @@
 
 import {leasePaths} from '../../../src/base/core/slurm-lease.ts';
 import type {DaemonExit} from '../../../src/controller/supervisor/system/system.ts';
+import {Hook} from './hook.ts';
 import type {Host} from './host.ts';
 import {encodeJobState, jobDirectory, maxJobId, type Save, saveIn, scriptOf} from './job-files.ts';
 import {Process} from './process.ts';
@@ -12,10 +13,16 @@ const directory = leasePaths.liveState;
 /** A requested save waits until this long after the previous one. */
 const saveEveryMs = 5000;
 
+const pingsPerRegistration = 20;
+
+/** A job that a node lacks is left alone for this long. */
+const batchStartMs = 20_000;
+
 export class Slurmctld {
   readonly host: Host;
   readonly process: Process;
   readonly termId: string;
+  readonly hook: Hook;
   readonly exit: Promise<DaemonExit>;
   readonly queue = new Map<number, 'pending' | 'running'>();
   readonly drained = new Set<ComputeNode>();
@@ -31,14 +38,19 @@ export class Slurmctld {
   #exited: (exit: DaemonExit) => void;
   #lastSave: Save | null = null;
   #savedAt = Number.NEGATIVE_INFINITY;
-  #isSaveRequested = false;
+  #cancelSave: (() => void) | undefined;
+  #loadedAt = 0;
+  #pings = 0;
+  #isRegistrationDue = false;
+  readonly #launched = new Set<number>();
   #isStopped = false;
   #isTerminating = false;
   #jobLock: Promise<unknown> = Promise.resolve();
   #saving: Promise<unknown> = Promise.resolve();
 
-  constructor(host: Host, termId: string) {
+  constructor(host: Host, termId: string, env: Record<string, string>, report: (line: string) => void) {
     this.host = host;
+    this.hook = new Hook(this, env, report);
     this.termId = termId;
     this.process = new Process(host);
     this.#files = host.disk.filesOf(this.process);
@@ -76,17 +88,22 @@ export class Slurmctld {
 
   /** A rejected submission uses an ID and leaves its directory, and no save is scheduled for it. */
   submit(isRejected: boolean): Promise<number | null> {
-    return this.withQueue(async () => {
-      if (!this.isListening) return null;
-      const id = this.nextJobId;
-      this.nextJobId = id + 1 < maxJobId ? id + 1 : 1;
-      const [written] = await Promise.allSettled([this.#writeJob(id)]);
-      if (isRejected || written.status === 'rejected') return null;
-      this.queue.set(id, 'pending');
-      this.requestSave();
-      if (!this.isServing) return null;
-      this.host.world.observer.jobs.acknowledged(this, id);
-      return id;
+    return new Promise((resolve) => {
+      void this.withQueue(async () => {
+        if (!this.isListening) return resolve(null);
+        const id = this.nextJobId;
+        this.nextJobId = id + 1 < maxJobId ? id + 1 : 1;
+        const [written] = await Promise.allSettled([this.#writeJob(id)]);
+        const isQueued = !isRejected && written.status === 'fulfilled';
+        if (isQueued) {
+          this.queue.set(id, 'pending');
+          this.requestSave();
+        }
+        this.hook.send('submit', (isDelivered) => {
+          if (isQueued && isDelivered) this.host.world.observer.jobs.acknowledged(this, id);
+          resolve(isQueued && isDelivered ? id : null);
+        });
+      });
     });
   }
 
@@ -96,17 +113,29 @@ export class Slurmctld {
       if (!this.isServing || this.queue.get(id) !== 'pending') return;
       this.cancellations += 1;
       this.#finish(id);
-      this.host.world.observer.jobs.cancelled(this, id);
+      this.hook.send('cancel', (isDelivered) => isDelivered && this.host.world.observer.jobs.cancelled(this, id));
     });
   }
 
   requestSave(): void {
-    if (this.#isSaveRequested) return;
-    this.#isSaveRequested = true;
-    this.process.after(Math.max(1, this.#savedAt + saveEveryMs - this.host.now()), () => {
-      this.#isSaveRequested = false;
+    this.#cancelSave?.();
+    const waitMs = this.hook.isSaveDue ? 1 : this.#savedAt + saveEveryMs - this.host.now();
+    this.#cancelSave = this.process.after(Math.max(1, waitMs), () => {
       if (!this.#isTerminating) void this.#save();
     });
+  }
+
+  /** The running jobs that no compute node has. */
+  get missingJobs(): readonly number[] {
+    const isMissing = (id: number): boolean => !this.host.world.nodes.some(({jobs}) => jobs.has(id));
+    return [...this.queue].flatMap(([id, state]) => (state === 'running' && isMissing(id) ? id : []));
+  }
+
+  /** The nodes register once in each cycle of pings, and slurmctld then requeues the jobs that they lack. */
+  pingNodes(): void {
+    this.#pings += 1;
+    if (this.#pings % pingsPerRegistration !== 0) return;
+    this.#isRegistrationDue = this.host.now() - this.#loadedAt > batchStartMs;
   }
 
   async #start(): Promise<void> {
@@ -126,6 +155,8 @@ export class Slurmctld {
     if (this.#isTerminating) return;
     world.observer.daemonLoaded(this);
     this.isListening = true;
+    this.#loadedAt = this.host.now();
+    this.hook.saveThreadStarted();
     if (this.loaded === null) this.requestSave();
     this.#contactNodes();
   }
@@ -153,12 +184,14 @@ export class Slurmctld {
     const save = async (): Promise<void> => {
       this.#savedAt = this.host.now();
       const {nextJobId} = this;
+      const ticket = this.hook.issued;
       const {world} = this.host;
       const snapshot = () => ({parent: this.#lastSave, queue: new Map(this.queue), drained: [...this.drained]});
       const saved = await this.withQueue(snapshot);
       this.#lastSave = saved;
       await this.#replace('job_state', encodeJobState(world, saved, nextJobId, this.host.wallClock()));
-      world.observer.jobs.saved(this, saved);
+      world.observer.daemonSaved(this, saved);
+      this.hook.saveFinished(ticket);
     };
     this.#saving = this.#saving.then(() => Promise.allSettled([save()]));
     return this.#saving;
@@ -188,6 +221,7 @@ export class Slurmctld {
       this.isListening = false;
     });
     if (hasStarted) await this.#saveAll();
+    while (this.hook.awaitsRelease) await this.process.sleep(100);
     await this.process.sleep(this.host.world.random.magnitude(10, 1000));
     this.#end({code: hasStarted ? 0 : null, signal: hasStarted ? null : 'SIGTERM', error: null});
   }
@@ -216,27 +250,50 @@ export class Slurmctld {
         if (world.setup.runsJobs) this.#runJobs(node);
       }
     }
+    if (this.#isRegistrationDue && this.host.gate.isOpen && this.unresponsive.size === 0) {
+      this.#isRegistrationDue = false;
+      for (const id of this.missingJobs) if (!this.#launched.has(id)) this.#requeue(id);
+    }
     this.process.after(1000, () => this.#contactNodes());
   }
 
-  /** slurmd refuses a job that it already has, and slurmctld then drains the node and requeues the job. */
+  /** slurmstepd repeats a completion until it has a reply. */
   #runJobs(node: ComputeNode): void {
-    const {scheduler, random} = this.host.world;
+    const {scheduler, random, observer} = this.host.world;
     for (const [id, endsAt] of node.jobs) {
-      if (endsAt > scheduler.now || this.queue.get(id) !== 'running') continue;
-      node.jobs.delete(id);
-      this.#finish(id);
-      this.requestSave();
+      if (endsAt > scheduler.now || this.queue.get(id) === 'pending') continue;
+      observer.jobs.completed(id);
+      if (this.queue.has(id)) {
+        this.#finish(id);
+        this.requestSave();
+      }
+      this.hook.send('complete', (isDelivered) => isDelivered && node.jobs.delete(id));
     }
     const [id] = [...this.queue].find(([, state]) => state === 'pending') ?? [];
     if (id === undefined || this.drained.has(node) || random.chance(0.5)) return;
-    if (node.jobs.delete(id)) {
+    this.queue.set(id, 'running');
+    this.#launched.add(id);
+    this.requestSave();
+    this.hook.send('launch', (isDelivered) => this.#launchArrived(node, id, isDelivered));
+  }
+
+  /** slurmd refuses a job that it already has, and slurmctld then drains the node. It requeues a failed launch. */
+  #launchArrived(node: ComputeNode, id: number, isDelivered: boolean): void {
+    const {scheduler, random, observer} = this.host.world;
+    if (isDelivered) observer.jobs.started(id);
+    if (isDelivered && !node.jobs.delete(id)) {
+      node.jobs.set(id, scheduler.now + random.magnitude(1000, 30_000));
+      return;
+    }
+    if (isDelivered) {
       this.drained.add(node);
       this.host.log(`slurmctld drains ${node.name} after a duplicate launch`);
-    } else {
-      node.jobs.set(id, scheduler.now + random.magnitude(1000, 30_000));
-      this.queue.set(id, 'running');
     }
+    this.#requeue(id);
+  }
+
+  #requeue(id: number): void {
+    if (this.queue.has(id)) this.queue.set(id, 'pending');
     this.requestSave();
   }
 }

@@ -77,7 +77,8 @@ export class World {
       runsSlurmctld: each.runsSlurmctld,
     }));
     const paths = {slurmConf, slurmctld: 'slurmctld', bin: '', logDirectory: '/var/log/slurm'};
-    const settings = {host: name, voters, controllerTimeoutSeconds: this.setup.controllerTimeout, ...paths};
+    const {controllerTimeout: controllerTimeoutSeconds, hook} = this.setup;
+    const settings = {host: name, voters, controllerTimeoutSeconds, waitsForReplication: hook !== 'counts', ...paths};
     disk.install(leasePaths.settings, JSON.stringify(settings));
     for (const file of ['ca.crt', 'host.crt', 'host.key']) disk.install(`${leasePaths.settingsDirectory}/${file}`, '');
     disk.install(leasePaths.nodeAddresses, this.nodes.map(({address}) => address).join('\n'));

@@ -87,6 +87,7 @@ function supervisorSettings(config: ClusterConfig, {hostname}: ControllerConfig)
       runsSlurmctld: voter.services.slurm,
     })),
     controllerTimeoutSeconds: config.slurm.controller_timeout,
+    ...(!config.slurm.wait_for_replication && {waitsForReplication: false}),
     slurmConf: `${etc}/slurm.conf`,
     slurmctld: `${sbin}slurmctld`,
     bin,

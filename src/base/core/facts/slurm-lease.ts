@@ -18,6 +18,8 @@ export type SupervisorStatus = {
   readonly problem: SupervisorProblem | null;
   /** A test write has been unfinished for `maxDiskFaultSeconds`. */
   readonly isDiskHung?: true;
+  /** Why the active slurmctld runs without the hook, so that it acknowledges jobs before they are saved. */
+  readonly hookFault?: string;
 };
 
 export type GenerationSummary = {

@@ -2,6 +2,7 @@
 // ends.
 
 import type {SupervisorProblem} from '../../../base/core/facts/slurm-lease.ts';
+import {slurmLines, slurmValue} from '../../../base/core/slurm-conf.ts';
 import {leasePaths} from '../../../base/core/slurm-lease.ts';
 import {nameSuccessor, readLeaseRecords} from '../lease/records.ts';
 import {errorText, pause, repeatUntil} from '../runtime.ts';
@@ -12,9 +13,11 @@ import {createStandbyComparison, type Successor} from './better-standby.ts';
 import {refreshDaemonConf} from './daemon-conf.ts';
 import {undrainAfterDuplicateLaunch} from './duplicate-launch.ts';
 import type {NetworkGate} from './network-gate.ts';
+import {sweepNodes} from './node-sweep.ts';
 import {readRegistration} from './registration.ts';
 import {digestSlurmConf, forgetConfiguration} from './runtime-changes.ts';
 import {createCancellationSaver} from './save-cancellations.ts';
+import {saveAndRelease} from './save-loop.ts';
 import {SaveWatch, saveWatchMs} from './save-watch.ts';
 import {decideServing, type ServeDecision} from './serve-decision.ts';
 import type {Slurmctld} from './slurmctld.ts';
@@ -25,12 +28,13 @@ export type GuardContext = TermContext & {
   readonly daemon: Slurmctld;
   readonly gate: NetworkGate;
   readonly saver: StateSaver;
-  readonly clusterName: string;
   /** The configuration with which slurmctld started. */
+  readonly conf: string;
   readonly confDigest: string;
+  /** Why slurmctld runs without the hook. */
+  readonly hookFault: string | null;
 };
 
-const saveEveryMs = 200;
 const gateRefreshMs = 700;
 
 /**
@@ -50,7 +54,9 @@ const reservationSeconds = 5;
 
 /** Resolves to what ended the term, after slurmctld has stopped; null after an orderly stop. */
 export async function serveUntilEnd(context: GuardContext): Promise<SupervisorProblem | null> {
-  const {system, settings, etcd, lease, daemon, gate, saver, stop, report, registration, clusterName} = context;
+  const {system, settings, etcd, lease, daemon, gate, saver, stop, report, registration, conf, hookFault} = context;
+  const clusterName = slurmValue(slurmLines(conf).flat(), 'ClusterName') ?? '';
+  const hasHook = hookFault === null;
   const ended = new AbortController();
   let saveError: string | null = null;
   let respondedAt = system.now();
@@ -62,15 +68,14 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
   let statistics = '';
 
   const repeat = repeatUntil(system, ended.signal);
-  const saving = repeat('save the state', saveEveryMs, async () => {
-    try {
-      await saver.save();
-      saveError = null;
-    } catch (thrown) {
-      saveError = errorText(thrown);
-      throw thrown;
-    }
+  const saveOnce = (): Promise<void> => saveAndRelease(system, daemon.hook, saver);
+  const saving = repeat('save the state', 0, saveOnce, (error) => {
+    saveError = error;
   });
+  if (hasHook)
+    sweepNodes(system, daemon.hook, conf, ended.signal).catch((thrown: unknown) =>
+      system.log(`cannot request the registration of the compute nodes: ${errorText(thrown)}`),
+    );
   void repeat('ping slurmctld', 3000, async () => {
     if (isStopping) return;
     await daemon.ping();
@@ -80,7 +85,7 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
   void repeat('save the cancelled jobs', 2000, async () => {
     if (isStopping) return;
     statistics = await daemon.statistics();
-    await saveCancellations(statistics);
+    if (!hasHook) await saveCancellations(statistics);
   });
   const saveWatch = new SaveWatch(daemon, saver);
   void repeat('request a save of the new jobs', saveWatchMs, async () => {
@@ -132,7 +137,8 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
       saveDelayMs: saver.delayMs(),
       sinceSaveProgressMs: system.now() - saver.progressAt,
       saveError,
-      overdueSaveMs: saveWatch.overdueMs(system.now()),
+      holdsMessages: saver.holdsMessages,
+      overdueSaveMs: Math.max(saveWatch.overdueMs(system.now()), hasHook ? daemon.hook.overdueMs() : 0),
       unresponsiveMs: system.now() - respondedAt,
       maxUnresponsiveMs: Math.max(30, 4 * settings.controllerTimeoutSeconds) * 1000,
     });
@@ -159,11 +165,12 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
       if (shouldPause) {
         respondedAt = system.now();
         saveWatch.forgetRequests();
+        daemon.hook.restartOverdueClock();
       }
       if (shouldPause !== isPaused)
         system.log(kind === 'pause' ? `slurmctld is paused: ${problem.detail}` : 'slurmctld continues');
       isPaused = shouldPause;
-      report({role: isPaused ? 'paused' : 'active', problem});
+      report({role: isPaused ? 'paused' : 'active', problem, ...(!hasHook && {hookFault})});
       await pause(system, 100, lease.ended);
     }
   }
@@ -192,7 +199,7 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
 
 async function saveFinalState(system: System, saver: StateSaver, isFinal: boolean): Promise<void> {
   try {
-    await saver.save({thorough: true, isFinal});
+    await saver.save({thorough: true, isLast: true, isFinal});
   } catch (thrown) {
     system.log(
       `the final state was not committed, so a successor finds it only while this host is up: ${errorText(thrown)}`,

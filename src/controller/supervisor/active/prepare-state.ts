@@ -6,9 +6,9 @@
 import {unlessMissing} from '../files.ts';
 import {errorText} from '../runtime.ts';
 import {withoutWaitingMarks} from '../state/accounting-index.ts';
-import type {JobPack} from '../state/capture.ts';
 import {type Generation, generationName} from '../state/generation.ts';
 import {idAfter, isIssuedSince, type JobIdRange, skipJobIds} from '../state/job-ids.ts';
+import type {JobPack} from '../state/job-packs.ts';
 import {jobIdOf, readJobStateHeader, withNextJobId} from '../state/job-state.ts';
 import {type JobFiles, readJobs} from '../state/lost-jobs.ts';
 import {unpackGeneration} from '../state/unpack.ts';

@@ -14,6 +14,8 @@ export type Conditions = {
   /** The time since a save last stored or replicated a further pack. */
   readonly sinceSaveProgressMs: number;
   readonly saveError: string | null;
+  /** Replies and launches wait for the saves. */
+  readonly holdsMessages: boolean;
   /** The time since slurmctld was asked for a save that it has not made. */
   readonly overdueSaveMs: number;
   readonly unresponsiveMs: number;
@@ -41,7 +43,9 @@ export function decideServing(now: Conditions): ServeDecision {
     const detail = `the lease cannot be renewed: ${now.renewalError ?? 'etcd does not respond'}`;
     return {kind: -now.leaseRemainingMs > maxPauseMs ? 'resign' : 'pause', problem: {kind: 'quorum', detail}};
   }
-  if (now.saveDelayMs > maxSaveDelayMs) {
+  // Held messages lose nothing, so a slow save only slows the clients down. With a stuck one, launches would time out.
+  const isSlowButSafe = now.holdsMessages && now.sinceSaveProgressMs <= maxSaveDelayMs;
+  if (now.saveDelayMs > maxSaveDelayMs && !isSlowButSafe) {
     const detail = now.saveError ?? `a save has taken more than ${maxSaveDelayMs / 1000} s`;
     // A successor would need as long for a large save, so only one that is stuck ends the term.
     const isProgressing = now.sinceSaveProgressMs <= maxPauseMs;
@@ -52,6 +56,6 @@ export function decideServing(now: Conditions): ServeDecision {
     return {kind: 'resign', problem: {kind: 'host', detail}};
   }
   if (now.overdueSaveMs <= lateJobSaveMs) return {kind: 'serve', problem: null};
-  const problem = {kind: 'save', detail: 'slurmctld accepts jobs but does not write job_state'} as const;
+  const problem = {kind: 'save', detail: 'slurmctld does not write job_state'} as const;
   return {kind: now.overdueSaveMs > maxJobSaveMs ? 'resign' : 'serve', problem};
 }

@@ -1,6 +1,8 @@
 // The slurmctld process, and the commands that the supervisor sends to it.
 
 import type {SupervisorSettings} from '../../../base/core/slurm-lease.ts';
+import {HookChannel} from '../hook/hook-channel.ts';
+import {hookEnvironment} from '../hook/start-hook.ts';
 import type {DaemonExit, System} from '../system/system.ts';
 import {daemonConfPath} from './daemon-conf.ts';
 import type {SlurmAccount} from './network-gate.ts';
@@ -9,6 +11,8 @@ import {watchDuplicateLaunches} from './slurmd-errors.ts';
 export type Slurmctld = {
   /** Aborts when the process has exited. */
   readonly exited: AbortSignal;
+  /** Without the hook, the channel stays silent. */
+  readonly hook: HookChannel;
   /** How it exited, with its last fatal message. */
   exitReason(): string;
   signal(name: NodeJS.Signals): void;
@@ -60,16 +64,18 @@ export function startSlurmctld(
   system: System,
   settings: SupervisorSettings,
   account: SlurmAccount,
-  keepsRuntimeChanges: boolean,
+  {keepsRuntimeChanges, hasHook}: {readonly keepsRuntimeChanges: boolean; readonly hasHook: boolean},
 ): Slurmctld {
   const conf = daemonConfPath(settings);
   const exit = new AbortController();
   let lastFatal = '';
   let ending: DaemonExit | undefined;
   const duplicates = watchDuplicateLaunches();
+  const hook = new HookChannel(system, (command) => child.sendChannelLine(command));
   const child = system.startDaemon(settings.slurmctld, ['-D', '-f', conf, ...(keepsRuntimeChanges ? ['-R'] : [])], {
     cwd: settings.logDirectory,
-    env: {SLURM_CONF: conf},
+    env: {SLURM_CONF: conf, ...(hasHook && hookEnvironment)},
+    onChannelLine: (line) => hook.readReport(line),
     onLogLine(line) {
       duplicates.readLogLine(line);
       if (line.includes('fatal: ')) lastFatal = line.slice(line.indexOf('fatal: ')).slice(0, 300);
@@ -88,6 +94,7 @@ export function startSlurmctld(
 
   return {
     exited: exit.signal,
+    hook,
     exitReason: () => `slurmctld exited (${ending?.signal ?? `code ${ending?.code}`}) ${lastFatal}`.trimEnd(),
     signal: (name) => child.kill(name),
     async stop(patienceMs) {

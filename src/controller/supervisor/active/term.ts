@@ -1,11 +1,11 @@
 // One term: from taking the lease, through starting and guarding slurmctld, to its final save.
 
 import type {SupervisorProblem, SupervisorStatus} from '../../../base/core/facts/slurm-lease.ts';
-import {slurmLines, slurmValue} from '../../../base/core/slurm-conf.ts';
-import {leasePaths} from '../../../base/core/slurm-lease.ts';
+import {leasePaths, type SupervisorSettings} from '../../../base/core/slurm-lease.ts';
 import type {ClusterAccess} from '../cluster-access.ts';
 import type {DiskWatch} from '../disk-watch.ts';
 import {unlessMissing} from '../files.ts';
+import {installHook, proveHook} from '../hook/start-hook.ts';
 import type {Put} from '../lease/etcd.ts';
 import type {HeldLease} from '../lease/held-lease.ts';
 import {lostJobsPut} from '../lease/records.ts';
@@ -56,9 +56,10 @@ export async function runTerm(context: TermContext): Promise<SupervisorProblem |
       digestSlurmConf(system, settings.slurmConf),
       readSlurmAccount(system),
     ]);
-    const [prepared, hasAccounting] = await Promise.all([
+    const [prepared, hasAccounting, loadFault] = await Promise.all([
       prepareState(system, replicas, head, leasePaths.liveState, jobIdRangeOf(conf)),
       isAccountingUsable(system, settings),
+      installHook(system, settings),
     ]);
 
     failure = 'start';
@@ -72,21 +73,22 @@ export async function runTerm(context: TermContext): Promise<SupervisorProblem |
     const hasAccountingCache = prepared.nextJobId !== null;
     if (hasAccountingCache && !hasAccounting) await gate.hideAccounting();
     lease.keepFor(startTimeoutMs);
-    daemon = startSlurmctld(system, settings, account, keepsRuntimeChanges);
-    const loading = confirmLoadedState(context, daemon, prepared);
-    await (hasAccountingCache ? limitWaitForAccounting(context, gate, loading) : loading);
+    daemon = startSlurmctld(system, settings, account, {keepsRuntimeChanges, hasHook: loadFault === null});
+    const starting = confirmStart(context, daemon, prepared, loadFault);
+    const hookFault = await (hasAccountingCache ? limitWaitForAccounting(context, gate, starting) : starting);
+    if (hookFault !== null) system.log(`slurmctld acknowledges jobs before they are saved: ${hookFault}`);
     const lostJobs = await reportLostJobs(context, daemon, prepared);
 
     failure = 'save';
-    const saver = new StateSaver(system, replicas, lease, leasePaths.liveState, prepared);
+    const holdsMessages = hookFault === null && waitsForReplication(settings);
+    const saver = new StateSaver(system, replicas, lease, leasePaths.liveState, prepared, holdsMessages);
     await saver.beginTerm(lostJobs);
 
     failure = 'host';
     await gate.announceTerm();
     forwarders = forwardedSignals.map((name) => system.onSignal(name, () => daemon?.signal(name)));
     await ensureAccountingCache(system, daemon);
-    const clusterName = slurmValue(slurmLines(conf).flat(), 'ClusterName') ?? '';
-    return await serveUntilEnd({...context, daemon, gate, saver, clusterName, confDigest});
+    return await serveUntilEnd({...context, daemon, gate, saver, conf, confDigest, hookFault});
   } catch (thrown) {
     return context.stop.aborted
       ? null
@@ -103,17 +105,38 @@ export async function runTerm(context: TermContext): Promise<SupervisorProblem |
  * A database that blocks only writes passes the test before the start. slurmctld then waits for its registration, and
  * continues from its cache once that connection is reset.
  */
-async function limitWaitForAccounting(
+async function limitWaitForAccounting<Result>(
   {system, settings}: TermContext,
   gate: NetworkGate,
-  loading: Promise<void>,
-): Promise<void> {
+  loading: Promise<Result>,
+): Promise<Result> {
   const loaded = new AbortController();
   const guardAccounting = createAccountingGuard(system, gate.hideAccounting, settings);
   void repeatUntil(system, loaded.signal)('check the connection to slurmdbd', accountingCheckMs, () =>
     guardAccounting(true),
   );
-  await loading.finally(() => loaded.abort());
+  return loading.finally(() => loaded.abort());
+}
+
+function waitsForReplication(settings: SupervisorSettings): boolean {
+  return settings.waitsForReplication !== false;
+}
+
+/** Resolves to why slurmctld runs without the hook, or to null. */
+async function confirmStart(
+  context: TermContext,
+  daemon: Slurmctld,
+  prepared: PreparedState,
+  loadFault: string | null,
+): Promise<string | null> {
+  const {system, settings, lease, stop} = context;
+  await confirmLoadedState(context, daemon, prepared);
+  if (loadFault !== null) return loadFault;
+  const interrupted = AbortSignal.any([stop, lease.ended]);
+  const fault = await proveHook(system, daemon, waitsForReplication(settings), interrupted);
+  if (daemon.exited.aborted) throw new Error(daemon.exitReason());
+  if (interrupted.aborted) throw new Error('the start was interrupted');
+  return fault;
 }
 
 /**
@@ -158,7 +181,7 @@ async function reportLostJobs(
   daemon: Slurmctld,
   {source, unsavedJobs}: PreparedState,
 ): Promise<readonly Put[]> {
-  if (unsavedJobs.size === 0) return [];
+  if (unsavedJobs.size === 0 || source.holdsMessages) return [];
   // slurmctld writes the header before it locks the queue, so job_state may hold a few jobs more than the header says.
   const known = await daemon.knownJobIds();
   const lost = new Map([...unsavedJobs].filter(([id]) => !known.has(id)));

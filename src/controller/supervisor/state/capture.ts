@@ -7,11 +7,9 @@ import {mapConcurrently, unlessMissing} from '../files.ts';
 import {createChangeLogger} from '../runtime.ts';
 import type {System} from '../system/system.ts';
 import {isIssuedSince, type JobIdRange, jobIdRangeOf} from './job-ids.ts';
+import {fullPackBytes, type JobPack, packsToKeep} from './job-packs.ts';
 import {type JobStateHeader, jobIdOf, readJobStateHeader} from './job-state.ts';
 import {encodePack, type Pack, type StateFiles} from './pack.ts';
-
-/** Job directories such as `hash.3/job.13`, and the size of all that the pack holds. */
-export type JobPack = {readonly id: string; readonly jobs: readonly string[]; readonly bytes: number};
 
 export type Captured = JobStateHeader & {readonly statePack: string; readonly jobPacks: readonly string[]};
 
@@ -44,9 +42,6 @@ type CaptureOptions = {
 /** It has one file for each user of scrontab. slurmctld writes them in place. */
 const crontabDirectory = 'crontab';
 
-const fullPackBytes = 4 * 1024 ** 2;
-const maxSmallPacks = 32;
-const smallPacksPerMerge = 24;
 const concurrentJobs = 8;
 
 /**
@@ -98,9 +93,16 @@ export class StateCapture {
     const isListingSame = !hasStateChanged && jobsSignature === before.jobsSignature;
     if (isListingSame && (await this.#changedJobs(false)).size === 0) return null;
 
-    const state = hasStateChanged ? await this.#captureState(stateNames) : before.state;
-    if (state === null) return null;
-    const jobs = await this.#captureJobs(state, hasStateChanged);
+    const read = hasStateChanged ? await this.#readState(stateNames) : before.state;
+    if (read === null) return null;
+    const [stored, captured] = await Promise.allSettled([
+      'files' in read ? this.#store(read.files) : read.statePack,
+      this.#captureJobs(read, hasStateChanged),
+    ]);
+    if (stored.status === 'rejected') throw stored.reason;
+    if (captured.status === 'rejected') throw captured.reason;
+    const state = {savedAt: read.savedAt, nextJobId: read.nextJobId, statePack: stored.value};
+    const jobs = captured.value;
     this.#position = {stateSignature, jobsSignature, state, ...jobs};
     return {...state, jobPacks: jobs.jobPacks.map(({id}) => id)};
   }
@@ -126,17 +128,20 @@ export class StateCapture {
     return stats.map((each, index) => `${names[index]} ${each?.ino} ${each?.size} ${each?.mtimeMs}`).join();
   }
 
-  async #captureState(names: readonly string[]): Promise<Position['state']> {
+  async #readState(names: readonly string[]): Promise<(JobStateHeader & {readonly files: StateFiles}) | null> {
     const files = new Map<string, Buffer>();
-    for (const name of names) {
-      const content = await unlessMissing(this.#system.files.readFile(`${this.#directory}/${name}`));
+    const read = async (name: string): Promise<readonly [string, Buffer | null]> => [
+      name,
+      await unlessMissing(this.#system.files.readFile(`${this.#directory}/${name}`)),
+    ];
+    for (const [name, content] of await mapConcurrently(names, concurrentJobs, read)) {
       if (content === null) return null;
       files.set(name.replace(/\.new$/, ''), content);
     }
     const jobState = files.get('job_state');
     if (jobState === undefined && this.#startedEmpty && this.#position.state === null) return null;
     if (jobState === undefined) throw new Error(`${this.#directory} has no job_state`);
-    return {...readJobStateHeader(jobState), statePack: await this.#store(files)};
+    return {...readJobStateHeader(jobState), files};
   }
 
   async #captureJobs(
@@ -244,15 +249,4 @@ function stateFileNames(names: readonly string[]): readonly string[] {
     return !names.includes(base) && names.includes(`${base}.old`);
   };
   return names.filter((name) => !/\.(old|new)$|^heartbeat$/.test(name) || standsIn(name)).toSorted();
-}
-
-/**
- * The jobs of the other packs are packed again. That bounds both the number of packs and the share of deleted jobs in
- * them.
- */
-function packsToKeep(packs: readonly JobPack[], isCurrent: (job: string) => boolean): readonly JobPack[] {
-  const wellUsed = packs.filter(({jobs}) => jobs.filter(isCurrent).length * 2 > jobs.length);
-  const small = wellUsed.filter(({bytes}) => bytes < fullPackBytes).toSorted((a, b) => a.bytes - b.bytes);
-  const merged = new Set(small.length > maxSmallPacks ? small.slice(0, smallPacksPerMerge) : []);
-  return wellUsed.filter((pack) => !merged.has(pack));
 }

@@ -18,12 +18,12 @@ export function packIdOf(system: System, bytes: Buffer): Promise<string> {
 
 export async function encodePack(system: System, files: StateFiles): Promise<Pack> {
   const index = JSON.stringify([...files].map(([path, content]) => [path, content.length]));
-  const bytes = await system.gzip(Buffer.concat([Buffer.from(`${index}\n`), ...files.values()]));
+  const bytes = await system.compress([Buffer.from(`${index}\n`), ...files.values()]);
   return {id: await packIdOf(system, bytes), bytes};
 }
 
 export async function decodePack(system: System, bytes: Buffer): Promise<StateFiles> {
-  const plain = await system.gunzip(bytes);
+  const plain = await system.decompress(bytes);
   let offset = plain.indexOf('\n') + 1;
   const index: readonly (readonly [string, number])[] = JSON.parse(plain.subarray(0, offset).toString());
   const files = new Map<string, Buffer>();

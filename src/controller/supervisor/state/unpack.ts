@@ -3,8 +3,8 @@
 import {dirname} from 'node:path';
 import {mapConcurrently} from '../files.ts';
 import type {System} from '../system/system.ts';
-import type {JobPack} from './capture.ts';
 import type {Generation} from './generation.ts';
+import type {JobPack} from './job-packs.ts';
 import {readJobStateHeader} from './job-state.ts';
 import {decodePack, type StateFiles} from './pack.ts';
 

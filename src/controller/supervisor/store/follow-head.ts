@@ -51,7 +51,7 @@ export async function settleTails(access: ClusterAccess, head: Generation): Prom
     const ended = head.endedTerms.find(({termId}) => termId === tail.termId);
     const isDue = ended === undefined ? tail.termId !== head.termId && ageMs > tailLifetimeMs : ageMs > tailSettleMs;
     if (!isDue) continue;
-    if (ended !== undefined) {
+    if (ended !== undefined && !tail.holdsMessages) {
       const lost = await unreplicatedJobs(access, tail, head, ended.accountedUntil);
       const about = {cause: 'failover', host: settings.host, directory: replicas.local.lostJobsDirectory} as const;
       const report = await keepLostJobs(system, lost, about);

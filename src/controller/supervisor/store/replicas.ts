@@ -17,11 +17,19 @@ const transferTimeoutMs = 20_000;
 /** A failover waits this long for the host that it replaces, which is usually down. */
 const tailTimeoutMs = 400;
 
+/**
+ * A peer with this many unfinished transfers gets a pack only if the others do not accept it promptly. That bounds the
+ * memory and the connections that a slow or failed peer takes. It fetches the packs that it lacks on its own.
+ */
+const maxBacklog = 4;
+const backlogDelayMs = 1000;
+
 export class Replicas {
   readonly #system: System;
   readonly local: LocalStore;
   readonly #http: HttpClient;
   readonly #peers: readonly string[];
+  readonly #backlogs = new Map<string, number>();
 
   /** `peers`: the addresses of the other voters. */
   constructor(system: System, local: LocalStore, http: HttpClient, peers: readonly string[]) {
@@ -55,7 +63,40 @@ export class Replicas {
 
   /** Resolves when a majority of the voters, this host included, has each of the packs on disk. */
   async replicate(ids: readonly string[]): Promise<void> {
-    for (const id of ids) await this.#sendToMajority({id, bytes: await this.loadPack(id)});
+    for (const id of ids) await this.sendToMajority({id, bytes: await this.loadPack(id)});
+  }
+
+  /** Resolves when enough peers have the pack on disk to be a majority with this host. */
+  sendToMajority({id, bytes}: Pack): Promise<void> {
+    const needed = majorityOf(this.#peers.length + 1) - 1;
+    const errors: string[] = [];
+    let stored = 0;
+    const backlogOf = (address: string): number => this.#backlogs.get(address) ?? 0;
+    const cancellations: (() => void)[] = [];
+    return new Promise<void>((resolve, reject) => {
+      const send = (address: string): void => {
+        this.#backlogs.set(address, backlogOf(address) + 1);
+        this.#request(address, {method: 'PUT', path: `/packs/${id}`, body: bytes, timeoutMs: transferTimeoutMs})
+          .finally(() => this.#backlogs.set(address, backlogOf(address) - 1))
+          .then(
+            () => {
+              stored += 1;
+              if (stored >= needed) resolve();
+            },
+            (thrown: unknown) => {
+              errors.push(errorText(thrown));
+              if (this.#peers.length - errors.length < needed)
+                reject(new Error(`no majority of the state stores accepts it: ${errors.toSorted().join('; ')}`));
+            },
+          );
+      };
+      for (const address of this.#peers) {
+        if (backlogOf(address) < maxBacklog) send(address);
+        else cancellations.push(this.#system.after(backlogDelayMs, () => send(address)));
+      }
+    }).finally(() => {
+      for (const cancel of cancellations) cancel();
+    });
   }
 
   /**
@@ -88,27 +129,6 @@ export class Replicas {
       this.#peers.map((address) => this.#request(address, {method: 'GET', path, timeoutMs})),
     );
     return responses.flatMap((each): Item[] => (each.status === 'fulfilled' ? JSON.parse(`${each.value}`) : []));
-  }
-
-  #sendToMajority({id, bytes}: Pack): Promise<void> {
-    const needed = majorityOf(this.#peers.length + 1) - 1;
-    const errors: string[] = [];
-    let stored = 0;
-    return new Promise((resolve, reject) => {
-      for (const address of this.#peers) {
-        this.#request(address, {method: 'PUT', path: `/packs/${id}`, body: bytes, timeoutMs: transferTimeoutMs}).then(
-          () => {
-            stored += 1;
-            if (stored >= needed) resolve();
-          },
-          (thrown: unknown) => {
-            errors.push(errorText(thrown));
-            if (this.#peers.length - errors.length < needed)
-              reject(new Error(`no majority of the state stores accepts it: ${errors.toSorted().join('; ')}`));
-          },
-        );
-      }
-    });
   }
 
   async #request(address: string, request: Omit<HttpRequest, 'address' | 'port'>): Promise<Buffer> {

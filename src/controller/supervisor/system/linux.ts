@@ -4,19 +4,20 @@ import {spawn} from 'node:child_process';
 import {randomUUID, subtle} from 'node:crypto';
 import {mkdirSync, renameSync, writeFileSync} from 'node:fs';
 import {mkdir, readdir, readFile, rename, rm, stat, statfs, writeFile} from 'node:fs/promises';
-import {connect} from 'node:net';
+import {connect, Socket} from 'node:net';
 import {uptime} from 'node:os';
 import {dirname} from 'node:path';
 import {createInterface} from 'node:readline';
-import {promisify} from 'node:util';
-import {gzip} from 'node:zlib';
 import {keepHeapSmall} from '../../../base/system/keep-heap-small.ts';
 import {runProcess} from '../../../base/system/run-process.ts';
 import {writeDurably} from '../../../base/system/write-durably.ts';
 import {createChangeLogger, errorText} from '../runtime.ts';
-import {decompress} from './compression.ts';
+import {compress, decompress} from './compression.ts';
 import {createHttpsClient, serveHttps} from './https.ts';
 import type {Daemon, DaemonExit, DaemonOptions, System} from './system.ts';
+
+/** The build defines it (scripts/build/hook-libraries.ts). */
+declare const embeddedHookLibraries: Readonly<Record<string, string>> | undefined;
 
 export const linux: System = {
   now: () => performance.now(),
@@ -28,14 +29,18 @@ export const linux: System = {
   },
   randomId: () => randomUUID(),
   files: {mkdir, readdir, readFile, rename, rm, stat, statfs, writeFile, writeDurably},
-  gzip: (bytes) => promisify(gzip)(bytes, {level: 1}),
-  gunzip: decompress,
+  compress,
+  decompress,
   sha256: async (bytes) => Buffer.from(await subtle.digest('SHA-256', new Uint8Array(bytes))).toString('hex'),
   httpsClient: createHttpsClient,
   serveHttps,
   acceptsConnection,
   run: (program, args, options = {}) => runProcess([program, ...args], {reject: true, ...options}),
   startDaemon,
+  hookLibrary() {
+    const encoded = typeof embeddedHookLibraries === 'undefined' ? undefined : embeddedHookLibraries[process.arch];
+    return encoded === undefined ? null : Buffer.from(encoded, 'base64');
+  },
   onSignal(name, listener) {
     process.on(name, listener);
     return () => void process.off(name, listener);
@@ -53,13 +58,21 @@ function acceptsConnection(host: string, port: number, timeout: number): Promise
   });
 }
 
-function startDaemon(program: string, args: readonly string[], {cwd, env, onLogLine}: DaemonOptions): Daemon {
+function startDaemon(program: string, args: readonly string[], options: DaemonOptions): Daemon {
+  const {cwd, env, onLogLine, onChannelLine} = options;
   const child = spawn(program, args, {
     cwd,
     env: {PATH: process.env['PATH'], ...env},
-    stdio: ['ignore', 'inherit', 'pipe'],
+    stdio: ['ignore', 'inherit', 'pipe', 'pipe'],
   });
-  createInterface({input: child.stderr}).on('line', (line) => {
+  const [, , stderr, channel] = child.stdio;
+  if (stderr === null || !(channel instanceof Socket)) throw new Error(`${program} was started without its pipes`);
+  // The channel fails when the daemon exits with unread commands, and that exit is reported on its own.
+  createInterface({input: channel})
+    .on('line', onChannelLine)
+    .on('error', () => channel.destroy());
+  channel.on('error', () => channel.destroy());
+  createInterface({input: stderr}).on('line', (line) => {
     process.stderr.write(`${line}\n`);
     onLogLine(line);
   });
@@ -67,7 +80,7 @@ function startDaemon(program: string, args: readonly string[], {cwd, env, onLogL
     child.on('error', ({message}) => resolve({code: child.exitCode, signal: child.signalCode, error: message}));
     child.on('exit', (code, signal) => resolve({code, signal, error: null}));
   });
-  return {exit, kill: (signal) => void child.kill(signal)};
+  return {exit, kill: (signal) => void child.kill(signal), sendChannelLine: (line) => void channel.write(`${line}\n`)};
 }
 
 /** The writes are synchronous because the file is in memory, while the thread pool may be waiting for a busy disk. */

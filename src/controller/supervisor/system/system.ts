@@ -52,12 +52,18 @@ export type DaemonOptions = {
   readonly env: Readonly<Record<string, string>>;
   /** Gets each line of its standard error, which also goes to the systemd journal. */
   readonly onLogLine: (line: string) => void;
+  /** Gets each line that it writes to its channel, which is a socket on its descriptor 3. */
+  readonly onChannelLine: (line: string) => void;
 };
 
 /** `error` says why the program could not be started. */
 export type DaemonExit = {readonly code: number | null; readonly signal: string | null; readonly error: string | null};
 
-export type Daemon = {readonly exit: Promise<DaemonExit>; kill(signal: NodeJS.Signals): void};
+export type Daemon = {
+  readonly exit: Promise<DaemonExit>;
+  kill(signal: NodeJS.Signals): void;
+  sendChannelLine(line: string): void;
+};
 
 export type System = {
   /** Milliseconds on a clock that is never corrected. */
@@ -72,8 +78,8 @@ export type System = {
 
   readonly files: Files;
   /** These three run in other threads, so that a large state does not delay the renewal of the lease. */
-  gzip(bytes: Buffer): Promise<Buffer>;
-  gunzip(bytes: Buffer): Promise<Buffer>;
+  compress(parts: readonly Buffer[]): Promise<Buffer>;
+  decompress(bytes: Buffer): Promise<Buffer>;
   sha256(bytes: Buffer): Promise<string>;
 
   httpsClient(credentials: Credentials): HttpClient;
@@ -83,6 +89,8 @@ export type System = {
 
   run(program: string, args: readonly string[], options?: RunOptions): Promise<RunResult>;
   startDaemon(program: string, args: readonly string[], options: DaemonOptions): Daemon;
+  /** native/slurmctld-hook.c as it was compiled for this CPU architecture. */
+  hookLibrary(): Buffer | null;
 
   /** Returns a function that removes the listener. */
   onSignal(name: NodeJS.Signals, listener: () => void): () => void;
