@@ -10,7 +10,7 @@ const root = resolve(import.meta.dirname, '../..');
 /** These files only hold or read the records, and provoke nothing. */
 const catalogueFiles = [
   'every-code-is-provoked.test.ts',
-  'overrides-are-told.test.ts',
+  'overrides-are-explained.test.ts',
   'messages.test.ts',
   '.findings.ts',
 ];

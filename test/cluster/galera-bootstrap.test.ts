@@ -43,17 +43,17 @@ function given(nodes: readonly Node[], overrides: readonly string[] = []): Boots
 
 it.each<[string, Node[], object, string[]?]>([
   [
-    'no file, half a file and a zero uuid are recovered first',
+    'a missing or malformed grastate.dat, or a zero UUID, needs a recovery first',
     [{file: null}, {file: 'malformed'}, {file: damaged}],
     {kind: 'recover', on: ['server1', 'server2', 'server3']},
   ],
   [
-    'data without a file lead where they are furthest',
+    'a node without grastate.dat bootstraps if its seqno is the highest',
     [stopped(5, true), {file: null, at: 6}],
     {kind: 'bootstrap', on: 'server2'},
   ],
   [
-    'a file comes before none',
+    'at equal seqnos, the node that has a grastate.dat bootstraps',
     [
       {file: 'malformed', at: 5},
       {file: crashed, at: 5},
@@ -61,17 +61,17 @@ it.each<[string, Node[], object, string[]?]>([
     {on: 'server2'},
   ],
   [
-    'data of no cluster are not overwritten',
+    'data without a state UUID is not overwritten',
     [stopped(5, true), {file: null, at: -1, uuid: zeroUuid}],
     {findings: [{code: 'GaleraForeignData'}]},
   ],
   [
-    'data of another cluster neither',
+    'data with another state UUID is not overwritten',
     [stopped(5, true), {file: null, at: 1, uuid: uuidB}],
     {kind: 'refuse', row: 'B6'},
   ],
   [
-    'a damaged node does not lead its equal',
+    'a damaged node does not bootstrap if another has its seqno',
     [
       {file: damaged, at: 5},
       {file: null, at: 5},
@@ -80,7 +80,7 @@ it.each<[string, Node[], object, string[]?]>([
   ],
   ['ahead of all it takes a person', [{file: damaged, at: 6}, stopped(5, true)], {kind: 'refuse', row: 'B14'}],
   [
-    'and then the others are kept',
+    'if an override lets a damaged node bootstrap, the data of the others is kept',
     [
       {file: damaged, at: 6},
       {file: damaged, at: 5},
@@ -89,12 +89,12 @@ it.each<[string, Node[], object, string[]?]>([
     ['GaleraLeaderDamaged:server1'],
   ],
   [
-    'a stale flag does not count',
+    'a stale safe_to_bootstrap is ignored',
     [stopped(5, true), stopped(6, null)],
     {on: 'server2', accepted: [{code: 'GaleraFlagStale'}]},
   ],
   [
-    'nor do several',
+    'safe_to_bootstrap on several nodes is ignored',
     [stopped(5, true), stopped(6, true)],
     {on: 'server2', accepted: [{code: 'GaleraFlagsContradict'}]},
   ],

@@ -54,7 +54,7 @@ function incident(host: string, since: number, end: number | null, more = {}) {
 }
 
 describe('availability', () => {
-  it('is not reduced by one controller that was off, or that was cut off and saw an outage', () => {
+  it('is not reduced by one controller that was off, or that recorded an outage while it was cut off', () => {
     const rebooted = observe([0, 100, 'ok'], [400, 1000, 'ok']);
     const cutOff = observe([0, 500, 'ok'], [500, 700, 'critical', ['server1', 'server2']], [700, 1000, 'ok']);
     expect(availabilityIn([rebooted, cutOff], always)).toEqual({upMs: 1_000_000, downMs: 0, unobservedMs: 0});
@@ -99,7 +99,7 @@ describe('incidents', () => {
     expect(distinctIncidents(records).map((each) => [each.since, incidentEndTime(each)])).toEqual([[at(98), at(301)]]);
   });
 
-  it('continue across a restart of the observer, and end where it last saw them if they were not seen again', () => {
+  it('continue across a restart of the observer, or end at their last observation', () => {
     const before = incident('server1', 100, null, {seenUntil: at(400)});
     const ends = (...incidents) => clusterIncidents([{...observe([0, 1000, 'ok']), incidents}]).map(incidentEndTime);
     expect(ends(before, incident('server1', 405, 700, {witnessed: false}))).toEqual([at(700)]);
@@ -107,7 +107,7 @@ describe('incidents', () => {
     expect(ends({...before, seenUntil: at(1000)})).toEqual([null]);
   });
 
-  it('stay apart if they concern different hosts, or if one observer saw both', () => {
+  it('stay apart if they concern different hosts, or if one observer recorded both', () => {
     const twice = [incident('server1', 100, 110), incident('server1', 120, 130)];
     expect(distinctIncidents([twice, twice, [incident('server2', 100, 110)]])).toHaveLength(3);
   });

@@ -13,14 +13,14 @@ import {incidentLog} from '../../src/terminal/cli/console/console-memory.ts';
 import {readRecording} from '../../src/terminal/cli/read-recording.ts';
 import {judgeRecording, verdictsOf} from '../../src/terminal/cli/replay/rejudge.ts';
 
-const folder = join(import.meta.dirname, 'recorded');
+const directory = join(import.meta.dirname, 'recorded');
 /** `changes` is the most verdict changes allowed. `critical` lists the codes that were really critical. */
 const stories: Record<string, {causes: string[]; changes: number; critical: string[]}> = JSON.parse(
-  readFileSync(join(folder, 'stories.json'), 'utf8'),
+  readFileSync(join(directory, 'stories.json'), 'utf8'),
 );
-const judged = async (name: string) => judgeRecording(await readRecording(join(folder, `${name}.hpcha`)), name);
+const judged = async (name: string) => judgeRecording(await readRecording(join(directory, `${name}.hpcha`)), name);
 
-it.each(readdirSync(folder).flatMap((file) => /(.*)\.hpcha$/.exec(file)?.[1] ?? []))('%s', async (name) => {
+it.each(readdirSync(directory).flatMap((file) => /(.*)\.hpcha$/.exec(file)?.[1] ?? []))('%s', async (name) => {
   const story = stories[name];
   if (story === undefined) throw new Error(`write its story into stories.json`);
   const result = await judged(name);

@@ -119,7 +119,7 @@ describe('a failed check', () => {
   });
 });
 
-it("a refusal of the test job is information for nobody, and critical for the site's own user", () => {
+it("a refusal of the test job is info for the account nobody, and critical for the site's own user", () => {
   const input = observed([failed('job', 'allocation failure: Invalid account or account/partition combination')]);
   expect([judged(input), userActivityLevels(input, [])]).toEqual([['info UserCheckJobRefused server1'], allUnknown]);
   const withUser = {...input, config: {...input.config, health: {user: 'monitor'}}};
@@ -151,7 +151,7 @@ it.each(['GaleraNotApplying', 'GaleraDataDiffers'])('%s makes the databases a wa
 });
 
 describe('the result files', () => {
-  it('of format 1 give back any error text', () => {
+  it('of format 1 preserve any error text', () => {
     fc.assert(
       fc.property(fc.nat(1000), fc.nat(1000), fc.string(), (ageSeconds, failures, error) => {
         const text = `/run/hpcha-user-checks/store:1 ${5000 - ageSeconds} ${failures} ${error}\n`;

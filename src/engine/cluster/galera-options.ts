@@ -3,7 +3,7 @@
 /** The value of one option in `a = 1; b = 2; …`. */
 export function providerOption(options: string, name: string): string | undefined {
   for (const pair of options.split(';')) {
-    const [key, value] = pair.split('=').map((word) => word.trim());
+    const [key, value] = pair.split('=').map((part) => part.trim());
     if (key === name) return value;
   }
   return undefined;

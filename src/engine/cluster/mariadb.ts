@@ -77,17 +77,17 @@ export function galeraView(snapshot: Snapshot, config: ClusterConfig): GaleraVie
       reading: readingOf(snapshot, 'mariadb', controller.hostname),
     }),
   );
-  const speakers = members.flatMap(({host, reading}): readonly RespondingMember[] =>
+  const responding = members.flatMap(({host, reading}): readonly RespondingMember[] =>
     reading.kind === 'seen' && reading.value.status !== null && isGalera(reading.value)
       ? [{host, facts: reading.value, status: reading.value.status, at: reading.at}]
       : [],
   );
-  const primaries = speakers.filter((speaker) => inPrimary(speaker.status));
-  const uuids = primaries.map((speaker) => speaker.status['wsrep_cluster_state_uuid'] ?? '');
+  const primaries = responding.filter((member) => inPrimary(member.status));
+  const uuids = primaries.map((member) => member.status['wsrep_cluster_state_uuid'] ?? '');
   return {
     members,
     wanted: members.length + (arbitratorOf(config) === undefined ? 0 : 1),
-    responding: speakers,
+    responding,
     primaries,
     stateUuids: [...new Set(uuids)].filter((uuid) => uuid !== '' && uuid !== zeroUuid),
     views: viewsOf(primaries),

@@ -13,23 +13,30 @@ export type Vote = {
   /** The controller that reports this. */
   readonly by: HostName;
   readonly service: ServiceId;
-  readonly says: 'there' | 'gone';
-  /** The source detects a failure within seconds. A slow source may still report `there` long afterwards. */
-  readonly quick: boolean;
+  readonly state: 'up' | 'down';
+  /** The source detects a failure within seconds. A slow source may still report `up` long afterwards. */
+  readonly isQuick: boolean;
   readonly at: Instant;
   /** The raw observation, which is shown as evidence. */
-  readonly saw: Text;
+  readonly evidence: Text;
 };
 
 /** The peers ping during our own connection attempt, so their result is as recent as that attempt. */
 export function pingVotes(given: Observed, host: HostName): readonly Vote[] {
   return given.config.nodes.controllers.flatMap((peer): readonly Vote[] => {
     const reading = readingOf(given.snapshot, 'reach', peer.hostname);
-    const answered = reading.kind === 'seen' ? reading.value.hears?.[host] : undefined;
-    if (answered === undefined) return [];
-    const saw = answered ? `ping ${host}: reply` : `ping ${host}: no reply`;
+    const hasReplied = reading.kind === 'seen' ? reading.value.hears?.[host] : undefined;
+    if (hasReplied === undefined) return [];
+    const evidence = hasReplied ? `ping ${host}: reply` : `ping ${host}: no reply`;
     return [
-      {by: peer.hostname, service: 'host', says: answered ? 'there' : 'gone', quick: true, at: given.snapshot.at, saw},
+      {
+        by: peer.hostname,
+        service: 'host',
+        state: hasReplied ? 'up' : 'down',
+        isQuick: true,
+        at: given.snapshot.at,
+        evidence,
+      },
     ];
   });
 }
@@ -53,10 +60,10 @@ export function galeraVotes(given: Observed, host: HostName): readonly Vote[] {
       {
         by: peer.hostname,
         service: 'mariadb',
-        says: isMember ? 'there' : 'gone',
-        quick: true,
+        state: isMember ? 'up' : 'down',
+        isQuick: true,
         at: reading.at,
-        saw: `wsrep_incoming_addresses ${incoming.join(',')}`,
+        evidence: `wsrep_incoming_addresses ${incoming.join(',')}`,
       },
     ];
   });
@@ -73,10 +80,10 @@ export function slurmVotes(given: Observed, host: HostName): readonly Vote[] {
       {
         by: peer.hostname,
         service: 'slurm',
-        says: entry.up ? 'there' : 'gone',
-        quick: true,
+        state: entry.up ? 'up' : 'down',
+        isQuick: true,
         at: reading.at,
-        saw: `scontrol ping: ${host} ${entry.up ? 'UP' : 'DOWN'}`,
+        evidence: `scontrol ping: ${host} ${entry.up ? 'UP' : 'DOWN'}`,
       },
     ];
   });
@@ -96,10 +103,10 @@ export function glusterVotes(given: Observed, host: HostName): readonly Vote[] {
       {
         by: peer.hostname,
         service: 'glusterfs',
-        says: entry.connected ? 'there' : 'gone',
-        quick: false,
+        state: entry.connected ? 'up' : 'down',
+        isQuick: false,
         at: reading.at,
-        saw: `gluster pool list: ${entry.hostname} ${entry.connected ? 'connected' : 'disconnected'}`,
+        evidence: `gluster pool list: ${entry.hostname} ${entry.connected ? 'connected' : 'disconnected'}`,
       },
     ];
   });

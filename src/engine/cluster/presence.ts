@@ -21,7 +21,7 @@ export type Presence =
 export type PeerEvidence = {readonly presence: Presence; readonly votes: readonly Vote[]};
 
 /**
- * A peer's `there` vote that precedes our first failed connection by more than this describes the time before the
+ * A peer's `up` vote that precedes our first failed connection by more than this describes the time before the
  * outage. The first failure counts, not the latest, because we retry more often than we probe the peers.
  */
 const maxVoteLeadMs = 1_500;
@@ -42,17 +42,17 @@ export function presenceFromPeers(given: Observed, host: HostName): PeerEvidence
     ...glusterVotes(given, host),
   ];
   const outageFrom = (reach.since ?? reach.at) - maxVoteLeadMs;
-  const votes = all.filter((vote) => vote.says === 'gone' || vote.at >= outageFrom);
+  const votes = all.filter((vote) => vote.state === 'down' || vote.at >= outageFrom);
   const presence = presenceOf(all, outageFrom);
   // A host that rejects our login is running, even if every peer has lost it.
   const rejectedLogin = reach.error.code === 'auth' || reach.error.code === 'host-key';
   return {presence: presence === 'lost' && rejectedLogin ? 'unwitnessed' : presence, votes};
 }
 
-/** A `there` vote from before the outage proves nothing, but it prevents `lost` until that peer is probed again. */
+/** An `up` vote from before the outage proves nothing, but it prevents `lost` until that peer is probed again. */
 function presenceOf(votes: readonly Vote[], outageFrom: Instant): Presence {
-  const servicesReportingDown = new Set(votes.filter((vote) => vote.says === 'gone').map((vote) => vote.service));
-  const upVotes = votes.filter((vote) => vote.says === 'there' && (vote.quick || servicesReportingDown.size < 2));
+  const servicesReportingDown = new Set(votes.filter((vote) => vote.state === 'down').map((vote) => vote.service));
+  const upVotes = votes.filter((vote) => vote.state === 'up' && (vote.isQuick || servicesReportingDown.size < 2));
   if (upVotes.some((vote) => vote.at >= outageFrom)) return 'alive';
   return upVotes.length === 0 && servicesReportingDown.size > 0 ? 'lost' : 'unwitnessed';
 }

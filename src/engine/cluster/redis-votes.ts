@@ -29,7 +29,7 @@ export function redisVotes(given: Observed, host: HostName): readonly Vote[] {
   });
 }
 
-type Opinion = Pick<Vote, 'says' | 'quick' | 'saw'>;
+type Opinion = Pick<Vote, 'state' | 'isQuick' | 'evidence'>;
 
 function instanceOpinions(instance: RedisInstanceFacts, subject: ControllerConfig): readonly Opinion[] {
   return [
@@ -52,9 +52,9 @@ function replicaOpinions(instance: RedisInstanceFacts, subject: ControllerConfig
       const fields = new Map(value.split(',').map((pair) => splitPair(pair)));
       if (!isSubject(fields.get('ip'), subject)) return [];
       const lag = Number(fields.get('lag'));
-      const says =
-        fields.get('state') === 'online' && Number.isFinite(lag) && lag < unresponsiveSeconds ? 'there' : 'gone';
-      return [{says, quick: true, saw: `${key}:${value}`}];
+      const state =
+        fields.get('state') === 'online' && Number.isFinite(lag) && lag < unresponsiveSeconds ? 'up' : 'down';
+      return [{state, isQuick: true, evidence: `${key}:${value}`}];
     });
 }
 
@@ -71,7 +71,9 @@ function masterOpinions(instance: RedisInstanceFacts, subject: ControllerConfig)
   const up = info['master_link_status'] === 'up';
   // A master pings its replicas every 10 s by default, so only a broken link is a sure sign of absence.
   if (up && !(idleSeconds >= 0 && idleSeconds < unresponsiveSeconds)) return [];
-  return [{says: up ? 'there' : 'gone', quick: true, saw: `master_link_status:${info['master_link_status'] ?? ''}`}];
+  return [
+    {state: up ? 'up' : 'down', isQuick: true, evidence: `master_link_status:${info['master_link_status'] ?? ''}`},
+  ];
 }
 
 /** On the cluster bus, `fail` needs a majority of masters. `connected` may lag behind a failure by node_timeout. */
@@ -81,8 +83,8 @@ function busOpinions(instance: RedisInstanceFacts, subject: ControllerConfig): r
     .flatMap((node): readonly Opinion[] => {
       const failed = node.flags.includes('fail');
       if (!failed && (node.flags.includes('fail?') || node.linkState !== 'connected')) return [];
-      const saw = `${node.ip}:${node.port} ${node.flags.join(',')} ${node.linkState}`;
-      return [{says: failed ? 'gone' : 'there', quick: failed, saw}];
+      const evidence = `${node.ip}:${node.port} ${node.flags.join(',')} ${node.linkState}`;
+      return [{state: failed ? 'down' : 'up', isQuick: failed, evidence}];
     });
 }
 
@@ -99,6 +101,6 @@ function sentinelOpinions(sentinel: SentinelFacts | null, subject: ControllerCon
     .flatMap((peer): readonly Opinion[] => {
       const down = peer.flags.some((flag) => flag === 's_down' || flag === 'o_down');
       if (!down && !(peer.lastOkPingMs !== null && peer.lastOkPingMs < unresponsiveSeconds * 1000)) return [];
-      return [{says: down ? 'gone' : 'there', quick: true, saw: `${peer.ip} ${peer.flags.join(',')}`}];
+      return [{state: down ? 'down' : 'up', isQuick: true, evidence: `${peer.ip} ${peer.flags.join(',')}`}];
     });
 }

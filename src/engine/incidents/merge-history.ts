@@ -69,7 +69,7 @@ export function distinctIncidents(observers: readonly (readonly RecordedIncident
     .sort((a, b) => b.since - a.since);
 }
 
-/** What a controller saw while the others had a majority without it is left out. They recorded the real cause. */
+/** What a controller recorded while the others had a majority without it is left out. They recorded the real cause. */
 export function clusterIncidents(histories: readonly History[]): readonly RecordedIncident[] {
   const periodAt = ({periods}: History, at: Instant): ObservedPeriod | undefined =>
     periods.find(({from, until}) => from <= at && at <= until);
@@ -89,7 +89,7 @@ export function clusterIncidents(histories: readonly History[]): readonly Record
   });
 }
 
-/** `unobservedMs` is the time in which no controller could tell, for example because all of them were down. */
+/** `unobservedMs` is the time in which no controller observed the cluster, for example because all of them were down. */
 export type Availability = {readonly upMs: number; readonly downMs: number; readonly unobservedMs: number};
 
 type Span = {readonly from: Instant; readonly until: Instant};

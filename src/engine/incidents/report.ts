@@ -61,9 +61,9 @@ export function summaryLine(
 
 export function reportSections(
   incident: Incident,
-  voice: ReportLocale,
+  locale: ReportLocale,
 ): readonly {readonly title: string; readonly lines: readonly string[]}[] {
-  const {language, zoneOffsetMinutes} = voice;
+  const {language, zoneOffsetMinutes} = locale;
   const sections = [
     [
       'cause',
@@ -75,7 +75,7 @@ export function reportSections(
         ({at, stage}) => `${formatClock(at, zoneOffsetMinutes)} ${incidentText(language, `stage.${stage}`)}`,
       ),
     ],
-    ['gaps', gapLines(incident, voice)],
+    ['gaps', gapLines(incident, locale)],
     ['lost', lossLines(incident, language)],
     ['prevent', preventionLines(incident, language)],
     [
@@ -90,24 +90,24 @@ export function reportSections(
   );
 }
 
-export function reportLines(incident: Incident, voice: ReportLocale): readonly string[] {
-  const sections = reportSections(incident, voice).flatMap(({title, lines}) => [
+export function reportLines(incident: Incident, locale: ReportLocale): readonly string[] {
+  const sections = reportSections(incident, locale).flatMap(({title, lines}) => [
     title,
     ...lines.map((line) => `  ${line}`),
   ]);
-  return [`${incident.id}  ${summaryLine(incident, voice)}`, ...sections];
+  return [`${incident.id}  ${summaryLine(incident, locale)}`, ...sections];
 }
 
 /** Markdown characters are escaped, because the messages contain untrusted text from the controllers. */
-export function incidentMarkdown(incident: Incident, voice: ReportLocale): readonly string[] {
+export function incidentMarkdown(incident: Incident, locale: ReportLocale): readonly string[] {
   const item = (line: string): string => `- ${line.replaceAll(/[\\`*_[\]<>&]/g, '\\$&').replaceAll('\n', ' ')}`;
-  const sections = reportSections(incident, voice).flatMap(({title, lines}) => [
+  const sections = reportSections(incident, locale).flatMap(({title, lines}) => [
     `### ${title}`,
     '',
     ...lines.map(item),
     '',
   ]);
-  return [`## ${incident.id}`, '', summaryLine(incident, voice), '', ...sections];
+  return [`## ${incident.id}`, '', summaryLine(incident, locale), '', ...sections];
 }
 
 export function incidentJson(incident: Incident): object {

@@ -30,8 +30,8 @@ export function headlines(judgement: Judgement): readonly Finding[] {
 }
 
 /** What happened, what failed over, and what is still available. A finding without an incident is printed as it is. */
-export function incidentSummary(head: Finding, judgement: Judgement, voice: ReportLocale): string {
-  const {language} = voice;
+export function incidentSummary(head: Finding, judgement: Judgement, locale: ReportLocale): string {
+  const {language} = locale;
   const incident = incidentOf(head, judgement);
   if (incident === undefined || incident.kind === 'finding') return findingText(head, language);
   const effects = consequencesOf(incident.id, judgement);
@@ -40,7 +40,7 @@ export function incidentSummary(head: Finding, judgement: Judgement, voice: Repo
     currentStage(incident) === 'holds' ? incident.moves.filter(({service}) => service === 'keepalived') : [];
   const relapses = isPlannedIncident(incident) ? 0 : incident.course.filter(({stage}) => stage === 'holds').length - 1;
   const sentences = [
-    firstSentence(incident, head, effects, voice),
+    firstSentence(incident, head, effects, locale),
     ...(criticalEffect === undefined ? [] : [findingText(criticalEffect, language)]),
     ...(relapses > 1 ? [incidentText(language, 'again', {count: relapses})] : []),
     ...moves.map((move) => moveText(move, language)),

@@ -36,8 +36,8 @@ export type CollectDeps = {
   readonly timeoutMs?: number;
   /** If a host is unreachable, all other probes are aborted this long after the start. One-shot commands use this. */
   readonly afterLossUntilMs?: number;
-  /** If false, the peers are not asked to ping unresponsive controllers. The second of two collections sets this. */
-  readonly askPeers?: boolean;
+  /** If false, the peers do not ping unresponsive controllers. The second of two collections sets this. */
+  readonly pingsFromPeers?: boolean;
   /** Reports progress when there are so many compute nodes that they are probed in batches. */
   readonly progress?: ((done: number, total: number) => void) | undefined;
 };
@@ -133,7 +133,7 @@ class Collection {
       lateAfterMs,
       afterLossUntilMs: deps.afterLossUntilMs,
       onLate: (reached: readonly HostName[], unresponsive: readonly HostName[]) => {
-        if (deps.askPeers !== false) this.#pings.start(reached, unresponsive);
+        if (deps.pingsFromPeers !== false) this.#pings.start(reached, unresponsive);
       },
     };
     this.#gate = new ReachGate(hosts, options, signal);

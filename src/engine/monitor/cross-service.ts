@@ -39,7 +39,7 @@ function reachFindings(input: JudgeInput, host: HostName): readonly Finding[] {
   const reading = readingOf(input.snapshot, 'reach', host);
   if (reading.kind !== 'lost') return [];
   const {presence, votes} = presenceFromPeers(input, host);
-  const raw = votes.map((vote) => `${vote.by} ${vote.service}: ${vote.says} (${vote.saw})`).join('\n');
+  const raw = votes.map((vote) => `${vote.by} ${vote.service}: ${vote.state} (${vote.evidence})`).join('\n');
   const params = {error: reading.error.what, peers: [...new Set(votes.map((vote) => vote.by))].join(', ')};
   const evidence = {command: `ssh ${host}`, raw: `${reading.error.what}\n${raw}`.trim(), at: reading.at};
   const toFinding = (code: CodeWith<keyof typeof params>, level: Finding['level']): readonly Finding[] => [
@@ -59,9 +59,9 @@ function reachFindings(input: JudgeInput, host: HostName): readonly Finding[] {
 function isRedisCutOff(input: JudgeInput, host: HostName): boolean {
   const votes = redisVotes(input, host).filter(({by}) => by !== host);
   // The peers still report an instance that has just started as down.
-  const answers =
+  const isEstablished =
     Number(readingValue(readingOf(input.snapshot, 'redis', host))?.instances[0]?.info?.['uptime_in_seconds']) > 30;
-  return answers && votes.length > 0 && votes.every(({says}) => says === 'gone');
+  return isEstablished && votes.length > 0 && votes.every(({state}) => state === 'down');
 }
 
 /** X3: the controller is reachable from here but in the minority of two quorum services, so it is isolated. */
@@ -72,7 +72,7 @@ function partitionFindings(input: JudgeInput): readonly Finding[] {
   const galeraMinority = new Set(
     view.primaries.length === 0
       ? []
-      : view.responding.filter((speaker) => !view.primaries.includes(speaker)).map((speaker) => speaker.host),
+      : view.responding.filter((member) => !view.primaries.includes(member)).map((member) => member.host),
   );
   return matrix.reporters
     .filter(

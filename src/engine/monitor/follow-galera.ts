@@ -44,6 +44,6 @@ export async function followGalera(
 }
 
 async function readAgain(previous: Snapshot, deps: CollectDeps, signal: AbortSignal): Promise<Snapshot> {
-  const repeat = {...deps, previous, timeoutMs: readTimeoutMs, askPeers: false};
+  const repeat = {...deps, previous, timeoutMs: readTimeoutMs, pingsFromPeers: false};
   return mergeReadings(previous, await collect(['mariadb'], repeat, signal));
 }

@@ -70,7 +70,7 @@ type TaskState = {
   timer?: NodeJS.Timeout;
   busy: boolean;
   answered: boolean;
-  /** What has asked for another run during the current one. A poke, unlike a refresh, waits for `restsUntil`. */
+  /** What has requested another run during the current one. A poke, unlike a refresh, waits for `restsUntil`. */
   again: 'refresh' | 'poke' | null;
   /** How many of the repeats after a poke are still pending. */
   settling: number;

@@ -71,7 +71,7 @@ export async function readTwice(
   if (again.size === 0 || signal.aborted) return {judgement: judged, snapshot: first};
   const limit = isAnyUnreachable(judged) ? timeoutAfterLossMs(elapsedMs()) : secondReadMs;
   const timeoutMs = Math.min(limit, deps.timeoutMs ?? limit);
-  const repeat = {...deps, previous: first, timeoutMs, askPeers: false};
+  const repeat = {...deps, previous: first, timeoutMs, pingsFromPeers: false};
   const second = mergeReadings(first, await collect([...again], repeat, signal));
   const snapshot = await followGalera(first, second, deps, signal);
   return {judgement: judge({snapshot, config: deps.config, history: [first]}), snapshot};

@@ -28,14 +28,14 @@ export type ChangeWatchDeps = {
 /** The cheap probes that detect a failover get this head start, so that they do not wait behind the expensive ones. */
 const headStartMs = 600;
 
-type HostStreams = {readonly open: Set<string>; heard: boolean};
+type HostStreams = {readonly open: Set<string>; allOpen: boolean};
 
 /** Opens two streams per controller and keeps them open. A controller without streams is polled at the normal rate. */
 export function watchChanges(deps: ChangeWatchDeps): ChangeWatch {
   const abort = new AbortController();
   const {config, transport} = deps;
   const hosts = config.nodes.controllers.map(({hostname}) => hostname);
-  const streamsByHost = new Map<HostName, HostStreams>(hosts.map((host) => [host, {open: new Set(), heard: false}]));
+  const streamsByHost = new Map<HostName, HostStreams>(hosts.map((host) => [host, {open: new Set(), allOpen: false}]));
 
   let pokeAllTimer: NodeJS.Timeout | undefined;
   const wake = (keys: readonly string[] | undefined): void => {
@@ -53,8 +53,8 @@ export function watchChanges(deps: ChangeWatchDeps): ChangeWatch {
         if (state.kind === 'open') streams.open.add(command.name);
         else streams.open.delete(command.name);
         const allOpen = streams.open.size === streamKinds.length;
-        if (allOpen === streams.heard) return;
-        streams.heard = allOpen;
+        if (allOpen === streams.allOpen) return;
+        streams.allOpen = allOpen;
         deps.reported(host, allOpen, state.error?.message ?? null);
         // Only a poll can find changes from before the stream opened, or from while it was closed.
         deps.poke(undefined);
@@ -70,7 +70,7 @@ export function watchChanges(deps: ChangeWatchDeps): ChangeWatch {
   for (const [host, streams] of streamsByHost)
     for (const [command, wakeOf] of streamKinds) follow(host, streams, command, wakeOf);
 
-  const isOpen = (host: HostName): boolean => streamsByHost.get(host)?.heard === true;
+  const isOpen = (host: HostName): boolean => streamsByHost.get(host)?.allOpen === true;
   return {
     isOpen,
     covers(task) {

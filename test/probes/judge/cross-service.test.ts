@@ -85,13 +85,13 @@ describe('the VIP', () => {
   };
   const critical = ['critical VipOnUnhealthyNode server1'];
 
-  it('on a controller that serves is ok, whatever is wrong with another one', () => {
+  it('on a healthy controller is ok, whatever is wrong with another one', () => {
     expect(verdict(held(members())).codes).toEqual([]);
     const apart = members({server1: {facts: {status: nonPrimary(config, 'server1')}}});
     expect(faultOf(held(apart, 'server2')).found).toEqual([]);
   });
 
-  it('on a server outside the Primary component is critical, and to be moved', () => {
+  it('on a server outside the Primary component is critical, with a switchover as its remedy', () => {
     const {found, faults, judgement} = faultOf(
       held(members({server1: {facts: {status: nonPrimary(config, 'server1')}}})),
     );
@@ -101,7 +101,7 @@ describe('the VIP', () => {
     expect(judgement.findings.find((each) => each.code === 'VipOnUnhealthyNode')?.remedy).toBe('failover-vip');
   });
 
-  it('on a joining server is critical, on a donor it is not: that one serves', () => {
+  it('is critical on a joiner, but not on a donor, which accepts queries', () => {
     const state = (number: string, said: string) =>
       members({server1: {status: {wsrep_local_state: number, wsrep_local_state_comment: said}}});
     expect(faultOf(held(state('1', 'Joining'))).faults?.toString()).toBe('Galera Joining');
@@ -134,7 +134,7 @@ describe('the VIP', () => {
     expect(faultOf(held(withHost(members(), 'glusterfs', {server1: late}))).found).toEqual([]);
   });
 
-  describe('and nginx', () => {
+  describe('nginx', () => {
     const auth: WebServiceFacts = {
       unit: unit('hpcha-web@auth.service'),
       ...{http: 200, latencyMs: 3, error: null, status: 'ok', version: '1', failing: []},
@@ -148,12 +148,12 @@ describe('the VIP', () => {
       held(withHost(members(), 'web', {server1: seen(first), server2: seen(others), server3: seen(others)}));
     const [serving, stopped, mute] = [web('active', 200), web('failed', null), web('active', null)];
 
-    it('that does not respond on the VIP holder but does elsewhere is critical', () => {
+    it('is critical if it responds elsewhere, but not on the VIP holder', () => {
       expect(faultOf(proxies(stopped, serving))).toMatchObject({found: critical, faults: 'nginx does not respond'});
       expect(faultOf(proxies(mute, serving)).found).toEqual(critical);
     });
 
-    it('that is disabled or not installed on the VIP holder but responds elsewhere is critical', () => {
+    it('is critical if it responds elsewhere, but is disabled or not installed on the VIP holder', () => {
       for (const why of ['not-enabled', 'not-deployed'] as const) {
         const absent = withHost(proxies(serving, serving), 'web', {server1: {kind: 'none', why}});
         expect(faultOf(absent)).toMatchObject({found: critical, faults: 'nginx does not respond'});
@@ -162,7 +162,7 @@ describe('the VIP', () => {
       expect(faultOf(unasked).found).toEqual([]);
     });
 
-    it('that responds on the VIP holder, responds nowhere or was not read is no reason to move the VIP', () => {
+    it('is no reason to move the VIP if it responds on the VIP holder, responds nowhere or was not read', () => {
       expect(faultOf(proxies(serving, stopped)).found).toEqual([]);
       expect(faultOf(proxies(stopped, mute)).found).toEqual([]);
       const unseen = withHost(proxies(serving, serving), 'web', {server1: lost()});

@@ -22,7 +22,7 @@ describe('a recorded cluster', () => {
     });
   });
 
-  it('the last server of three is critical, though it serves', async () => {
+  it('one remaining server of three is critical, although it accepts queries', async () => {
     const {judgement, codes} = await heard('galera-one-left');
     expect(codes).toContain('critical GaleraSizeCritical cluster');
     expect(judgement.services.mariadb).toMatchObject({line: {en: '1 of 3 Synced, Primary'}, tolerance: 0});
@@ -41,7 +41,7 @@ describe('a recorded cluster', () => {
     expect(controllers['server1']?.facts['grastate_seqno']).toMatch(/^\d+$/);
   });
 
-  it('a server cut off the group is a minority, and the others serve on', async () => {
+  it('a partitioned server is reported as a minority, and the others keep accepting queries', async () => {
     const {judgement, codes} = await heard('galera-minority');
     expect(codes).toContain('critical GaleraPartitionMinority server3');
     expect(judgement.services.mariadb).toMatchObject({
@@ -78,7 +78,7 @@ describe('a recorded cluster', () => {
     expect(judgement.services.mariadb.level).toBe('ok');
   });
 
-  it('a glusterd cut off its peers is found by both sides, and its own view is not taken for the volume’s', async () => {
+  it('a partitioned glusterd is reported by both sides, and its view of the volume is ignored', async () => {
     const {judgement, codes} = await heard('gluster-peers-apart');
     expect(codes).toEqual(expect.arrayContaining(['warning GlusterPeersApart server3']));
     expect(codes.join()).not.toContain('GlusterQuorumLost');

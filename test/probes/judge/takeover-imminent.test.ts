@@ -72,7 +72,7 @@ describe('a Slurm failover', () => {
     expect(imminent(scene({index: 0}, 'server1', {}))).toEqual([]);
   });
 
-  it('goes by the order of slurm.conf, not by that of our configuration', () => {
+  it('follows the order of slurm.conf, not by that of our configuration', () => {
     const order = ['server3', 'server1', 'server2'];
     expect(imminent(scene({index: 0, order}, 'server3', hung))).toMatchObject([{where: 'server3'}]);
     expect(imminent(scene({index: 0, order}, 'server1', hung))).toEqual([]);

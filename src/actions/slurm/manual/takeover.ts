@@ -38,8 +38,8 @@ export function unreadControllers({nodes}: SlurmControl): readonly SlurmNode[] {
 /** Gluster lists a peer as connected for most of a minute after its power failure, so only quick sources count. */
 function showsSignOfLife(context: ActionContext<unknown>, host: HostName): boolean {
   const {presence, votes} = presenceFromPeers(context, host);
-  const isHeard = votes.some(({says, quick}) => says === 'there' && quick);
-  return presence === 'reached' || isHeard || slurmView(context).inControl?.host === host;
+  const isReportedUp = votes.some(({state, isQuick}) => state === 'up' && isQuick);
+  return presence === 'reached' || isReportedUp || slurmView(context).inControl?.host === host;
 }
 
 /** Its BMC or the operator can confirm that an unread controller is powered off, unless it shows a sign of life. */

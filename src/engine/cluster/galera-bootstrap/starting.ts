@@ -59,10 +59,10 @@ function unknownAfterKill(
  */
 function cannotFindPrimary(given: BootstrapCase): boolean {
   const mayHaveOtherMembers = given.unseen.length > 0 || given.arbitrators > 0;
-  return !mayHaveOtherMembers && given.seen.every((node) => !isUp(node.facts) || onlyLooksForPeers(node, given));
+  return !mayHaveOtherMembers && given.seen.every((node) => !isUp(node.facts) || onlyWaitsForPeers(node, given));
 }
 
-function onlyLooksForPeers({host, facts}: SeenNode, {hosts, recovery}: BootstrapCase): boolean {
+function onlyWaitsForPeers({host, facts}: SeenNode, {hosts, recovery}: BootstrapCase): boolean {
   const hasNoSavedView = facts.gvwstate === 'none' && recovery[host]?.savedView === null;
   const members = addressMembers(facts.configuredAddress ?? '') ?? [];
   const mayBootstrap = facts.bootstrapLeftovers.length > 0 || members.length === 0;

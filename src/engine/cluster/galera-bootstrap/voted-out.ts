@@ -10,8 +10,8 @@ import {primarySides} from './sides.ts';
 
 /** Whether the other nodes voted this one out, as happens with a full disk or a damaged table. */
 export function isInconsistent(status: Status): boolean {
-  const words = [status['wsrep_local_state_comment'], status['wsrep_cluster_status']];
-  return words.some((word) => /^Inconsistent/i.test(word ?? ''));
+  const states = [status['wsrep_local_state_comment'], status['wsrep_cluster_status']];
+  return states.some((state) => /^Inconsistent/i.test(state ?? ''));
 }
 
 /**

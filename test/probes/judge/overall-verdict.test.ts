@@ -55,8 +55,8 @@ function losing(
   return {snapshot: {...snapshot, hosts: {...snapshot.hosts, ...hosts}, shared}, lostAny};
 }
 
-describe('the verdict on everything', () => {
-  it('no combination of lost readings is ever ok, with and without history', () => {
+describe('the overall verdict', () => {
+  it('no combination of failed probes is ever ok, with and without history', () => {
     const random = randomFrom(20260101);
     for (let round = 0; round < 2000; round++) {
       const {snapshot, lostAny} = losing(healthy(config), random(), random);
@@ -80,7 +80,7 @@ describe('the verdict on everything', () => {
     }
   });
 
-  it('everything lost is unknown, with no tolerance', () => {
+  it('if every probe fails, the verdict is unknown and there is no fault tolerance', () => {
     const all = ['server1', 'server2', 'server3'].reduce(unreachable, healthy(config));
     const judged = judge({snapshot: all, config, history: []});
     expect(judged).toMatchObject({level: 'unknown', tolerance: null});
@@ -102,7 +102,7 @@ describe('the verdict on everything', () => {
     expect(judged.services.mariadb.level).toBe('none');
   });
 
-  it('a healthy pair without tolerance is a warning even when all is green', () => {
+  it('two healthy controllers are a warning, because they have no fault tolerance', () => {
     const pair = configOf(2, {storage: {gluster: {replica_count: 2, accept_replica_2: true}}});
     const judged = judge({snapshot: healthy(pair), config: pair, history: []});
     expect(judged.tolerance).toBe(0);
@@ -143,7 +143,7 @@ function rank(level: string): number {
   return ['critical', 'unknown', 'warning', 'ok', 'info'].indexOf(level);
 }
 
-describe('the peers as witnesses', () => {
+describe('the peers’ evidence about an unreachable controller', () => {
   const dead = unreachable(healthy(config), 'server3');
   const two = galera(config, galeraStatus(config, ['server1', 'server2']));
   const galeraLost = withHost(dead, 'mariadb', {server1: seen(two), server2: seen(two)});
@@ -152,7 +152,7 @@ describe('the peers as witnesses', () => {
     expect(presenceFromPeers({snapshot: galeraLost, config}, 'server3').presence).toBe('alive');
   });
 
-  it('a host that two services have lost is down, even before Gluster notices', () => {
+  it('a host that two services report as disconnected is down, even before Gluster notices', () => {
     const down = [{role: 'backup', host: 'server3', up: false}];
     const slurm = seen({
       slurmctld: unit('slurmctld.service'),
@@ -172,7 +172,7 @@ describe('the peers as witnesses', () => {
     expect(presenceFromPeers({snapshot, config}, 'server3').presence).toBe('lost');
   });
 
-  it('a failed ping from the peers counts as a witness, and a reply proves that the host is up', () => {
+  it('a failed ping from the peers counts as evidence, and a reply proves that the host is up', () => {
     const hears = (answered: boolean) =>
       withHost(galeraLost, 'reach', {server1: seen({user: 'root', root: true, rttMs: 1, hears: {server3: answered}})});
     expect(presenceFromPeers({snapshot: hears(false), config}, 'server3').presence).toBe('lost');
