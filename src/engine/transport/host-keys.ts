@@ -3,7 +3,7 @@
 import {mkdir, open} from 'node:fs/promises';
 import {dirname} from 'node:path';
 import {HpchaError} from '../../base/core/error.ts';
-import type {Text} from '../../base/core/message.ts';
+import {concat, type Text} from '../../base/core/message.ts';
 import {t} from '../../base/text/phrases.ts';
 import {messageOf} from './errors.ts';
 import type {HostKeyAlgorithm, HostKeyVerdict, KnownKey} from './known-hosts.ts';
@@ -12,6 +12,7 @@ import {
   judgeHostKey,
   keyType,
   knownHostsName,
+  namesAuthorityFor,
   parseKnownHosts,
   preferredAlgorithms,
 } from './known-hosts.ts';
@@ -40,9 +41,10 @@ export async function openHostKeyCheck(policy: HostKeyPolicy): Promise<HostKeyCh
   const texts = await Promise.all(policy.files.map(async (path) => ({path, text: (await readOptional(path)) ?? ''})));
   const names = namesOf(policy);
   const known = parseKnownHosts(texts, names);
+  const hasAuthority = texts.some(({text}) => namesAuthorityFor(text, names));
   return {
     algorithms: preferredAlgorithms(known, names),
-    verify: (offered) => decide(policy, judgeHostKey(known, names, offered), offered),
+    verify: (offered) => decide(policy, judgeHostKey(known, names, offered), offered, hasAuthority),
   };
 }
 
@@ -50,7 +52,12 @@ function namesOf(policy: HostKeyPolicy): readonly string[] {
   return [policy.address, ...policy.aliases].map((name) => knownHostsName(name, policy.port));
 }
 
-async function decide(policy: HostKeyPolicy, verdict: HostKeyVerdict, offered: Buffer): Promise<void> {
+async function decide(
+  policy: HostKeyPolicy,
+  verdict: HostKeyVerdict,
+  offered: Buffer,
+  hasAuthority: boolean,
+): Promise<void> {
   switch (verdict.kind) {
     case 'known':
       return;
@@ -59,7 +66,9 @@ async function decide(policy: HostKeyPolicy, verdict: HostKeyVerdict, offered: B
       throw refusal(
         policy,
         t('the host key is not in known_hosts: {key}', {key: describe(offered)}),
-        unknownHint(policy),
+        hasAuthority
+          ? concat`${t('@cert-authority in known_hosts is not supported, so the key itself must be listed')}; ${unknownHint(policy)}`
+          : unknownHint(policy),
         unknownHostKey,
       );
     case 'changed':

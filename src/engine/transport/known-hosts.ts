@@ -40,6 +40,11 @@ export function parseKnownHosts(
   );
 }
 
+export function namesAuthorityFor(text: string, names: readonly string[]): boolean {
+  const authorities = [...text.matchAll(/^@cert-authority\s+(\S+)/gm)];
+  return authorities.some(([, patterns = '']) => names.some((name) => namesMatch(patterns, name)));
+}
+
 function parseLine(line: string, file: string, number: number): KnownKey | undefined {
   const words = line.trim().split(/\s+/);
   const marker = words[0]?.startsWith('@') === true ? words.shift() : undefined;

@@ -11,7 +11,7 @@ import type {HostKeyCheck} from './host-keys.ts';
 import {openHostKeyCheck} from './host-keys.ts';
 import type {Identities, IdentitySettings} from './identities.ts';
 import type {ConnectProgress} from './ssh-errors.ts';
-import {authFailure, connectFailure, connectTimeout} from './ssh-errors.ts';
+import {authFailure, connectFailure, connectTimeout, withUnsupported} from './ssh-errors.ts';
 import type {SshSettings} from './ssh-settings.ts';
 
 const sockets = new WeakMap<Client, Duplex>();
@@ -55,8 +55,11 @@ export async function connectSsh(
     password === undefined ? findIdentities(identitySettings(settings)) : passwordIdentity(settings.user, password),
   ]);
   const attempt = new ConnectAttempt(newClient(), settings, check, identities, progress);
-  const socket = via === undefined ? undefined : await via(signal);
-  return attempt.run(socket, signal);
+  try {
+    return await attempt.run(await via?.(signal), signal);
+  } catch (thrown) {
+    throw withUnsupported(thrown, settings);
+  }
 }
 
 export function identitySettings(settings: SshSettings): IdentitySettings {

@@ -1,6 +1,6 @@
 // Explains why an SSH connection or login failed, according to the stage that it reached.
 
-import {HpchaError, isHpchaError} from '../../base/core/error.ts';
+import {HpchaError, isHpchaError, toHpchaError} from '../../base/core/error.ts';
 import type {Text} from '../../base/core/message.ts';
 import {joinTexts} from '../../base/core/message.ts';
 import {systemCode} from '../../base/core/system-code.ts';
@@ -178,5 +178,24 @@ function passwordFailure(target: ConnectTarget, acceptedMethods: readonly string
       {command: copyIdCommand},
     ),
     cause: passwordLoginDisabled,
+  });
+}
+
+/** Plain ssh may reach the host with a setting that was skipped here, so the error names those settings. */
+export function withUnsupported(
+  thrown: unknown,
+  {host, unsupported}: ConnectTarget & {readonly unsupported: readonly string[]},
+): unknown {
+  if (unsupported.length === 0) return thrown;
+  const {code, where, what, hint, cause} = toHpchaError(thrown, host);
+  const skipped = t('these settings of your ssh configuration are not supported and were skipped: {names}', {
+    names: unsupported.join(', '),
+  });
+  return new HpchaError({
+    code,
+    where,
+    what,
+    hint: hint === undefined ? skipped : joinTexts([hint, skipped], '; '),
+    cause,
   });
 }

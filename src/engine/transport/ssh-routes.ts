@@ -22,11 +22,11 @@ const maxJumpHosts = 8;
 export type SshNode = {readonly hostname: string; readonly ip_address: string; readonly ssh: SshConfig};
 
 export class SshRoutes {
-  readonly #environment: SshEnvironment & {readonly login: string};
+  readonly #environment: SshEnvironment;
   readonly #files = new Map<string, SshConfigFile>();
   readonly #jumps = new Map<string, SshSession>();
 
-  constructor(environment: SshEnvironment & {readonly login: string}) {
+  constructor(environment: SshEnvironment) {
     this.#environment = environment;
   }
 

@@ -4,10 +4,18 @@ import {join} from 'node:path';
 import {HpchaError} from '../../base/core/error.ts';
 import {t} from '../../base/text/phrases.ts';
 import type {SshConfig} from '../config/schema.ts';
-import type {SshConfigFile, SshOptions} from './ssh-config-file.ts';
+import {addressIn, firstWord, type SshConfigFile, type SshLine} from './ssh-config-file.ts';
+import {pathExpander} from './ssh-tokens.ts';
 
 /** The parts of the environment that ssh uses. */
-export type SshEnvironment = {readonly home: string; readonly agent: string | undefined};
+export type SshEnvironment = {
+  readonly home: string;
+  readonly agent: string | undefined;
+  /** The local user. */
+  readonly login: string;
+  /** For `${NAME}` in paths. The default is the environment of this process. */
+  readonly variables?: Readonly<Record<string, string | undefined>>;
+};
 
 export type SshSettings = {
   /** The host to name in messages. */
@@ -26,6 +34,8 @@ export type SshSettings = {
   /** The command, with its % tokens, that connects to sshd. It is never set together with `jumps`. */
   readonly proxyCommand: string | undefined;
   readonly connectTimeoutMs: number;
+  /** What ssh would use for this host and we cannot. A failed login names it. */
+  readonly unsupported: readonly string[];
 };
 
 export type JumpSpec = {readonly host: string; readonly user?: string; readonly port?: number};
@@ -46,11 +56,13 @@ export function settingsFor(
   file: SshConfigFile,
   environment: SshEnvironment,
 ): SshSettings {
-  const {options, address} = optionsOfNode(node.hostname, node.ip_address, file);
   const {ssh} = node;
-  const user = ssh.user === defaultUser ? (first(options, 'user') ?? ssh.user) : ssh.user;
-  const port = ssh.port === defaultPort ? numberOf(first(options, 'port'), ssh.port) : ssh.port;
-  const jump = ssh.jump ?? first(options, 'proxyjump');
+  const {options, address} = optionsOfNode(node, (name) =>
+    file.linesFor({name, user: ssh.user, localUser: environment.login}),
+  );
+  const user = ssh.user === defaultUser ? (firstWord(options, 'user') ?? ssh.user) : ssh.user;
+  const port = ssh.port === defaultPort ? numberOf(firstWord(options, 'port'), ssh.port) : ssh.port;
+  const jump = ssh.jump ?? proxyOf(options, 'proxyjump');
   return completeSettings({
     host: node.hostname,
     address,
@@ -69,16 +81,16 @@ export function settingsForJump(
   spec: JumpSpec,
   ssh: SshConfig,
   file: SshConfigFile,
-  environment: SshEnvironment & {readonly login: string},
+  environment: SshEnvironment,
 ): SshSettings {
-  const options = file.optionsFor(spec.host);
+  const options = file.linesFor({name: spec.host, user: spec.user ?? environment.login, localUser: environment.login});
   return completeSettings({
     host: spec.host,
-    address: addressOf(spec.host, options),
-    port: spec.port ?? numberOf(first(options, 'port'), defaultPort),
-    user: spec.user ?? first(options, 'user') ?? environment.login,
+    address: addressIn(options, spec.host),
+    port: spec.port ?? numberOf(firstWord(options, 'port'), defaultPort),
+    user: spec.user ?? firstWord(options, 'user') ?? environment.login,
     aliases: [spec.host],
-    jump: first(options, 'proxyjump'),
+    jump: proxyOf(options, 'proxyjump'),
     ssh,
     options,
     environment,
@@ -103,21 +115,32 @@ export function parseJumps(text: string | undefined): readonly JumpSpec[] {
   });
 }
 
-function optionsOfNode(hostname: string, ip: string, file: SshConfigFile): {options: SshOptions; address: string} {
-  const byAddress = file.optionsFor(ip);
-  const address = addressOf(ip, byAddress);
-  const byName = file.optionsFor(hostname);
-  const named = first(byName, 'hostname');
+/** The lines for the host's name come before those for its address. */
+function optionsOfNode(
+  {hostname, ip_address: ip}: {readonly hostname: string; readonly ip_address: string},
+  linesFor: (name: string) => readonly SshLine[],
+): {options: readonly SshLine[]; address: string} {
+  const byAddress = linesFor(ip);
+  const address = addressIn(byAddress, ip);
+  const byName = linesFor(hostname);
+  const named = firstWord(byName, 'hostname');
   // The entry is for a host of the same name in another cluster, and must not be used.
   if (named !== undefined && /^[\d.]+$|:/.test(named) && named !== ip) return {options: byAddress, address};
   // The name also matches `Host *`, which must not override a block for the address.
-  const forAnyHost = file.optionsFor(nameWithoutBlock);
-  const own = Object.entries(byName).filter(([key, values]) => String(values) !== String(forAnyHost[key]));
-  return {options: {...byAddress, ...Object.fromEntries(own)}, address};
+  const forAnyHost = new Set(linesFor(nameWithoutBlock));
+  const ownKeys = new Set(byName.filter((line) => !forAnyHost.has(line)).map(settingOf));
+  const isOwn = (line: SshLine): boolean => ownKeys.has(settingOf(line));
+  return {options: [...byName.filter(isOwn), ...byAddress.filter((line) => !isOwn(line))], address};
 }
 
-function addressOf(name: string, options: SshOptions): string {
-  return first(options, 'hostname')?.replaceAll(/%[h%]/g, (token) => (token === '%h' ? name : '%')) ?? name;
+/** ProxyJump and ProxyCommand are one setting: the first of them disables the other. */
+function settingOf({key}: SshLine): string {
+  return key === 'proxycommand' ? 'proxyjump' : key;
+}
+
+function proxyOf(options: readonly SshLine[], key: 'proxyjump' | 'proxycommand'): string | undefined {
+  const line = options.find((each) => settingOf(each) === 'proxyjump');
+  return line?.key === key ? line.words[0] : undefined;
 }
 
 type PartialSettings = {
@@ -128,42 +151,49 @@ type PartialSettings = {
   readonly aliases: readonly string[];
   readonly jump: string | undefined;
   readonly ssh: SshConfig;
-  readonly options: SshOptions;
+  readonly options: readonly SshLine[];
   readonly environment: SshEnvironment;
 };
 
 function completeSettings(parts: PartialSettings): SshSettings {
   const {ssh, options, environment, host, address, port, user} = parts;
-  const expand = (path: string): string => expandPath(path, {home: environment.home, host: address, user});
-  const fromFile = options['identityfile'] ?? [];
+  const alias = firstWord(options, 'hostkeyalias');
+  const {expand, unknownTokens} = pathExpander({host, address, port, user, alias}, environment);
+  const fromFile = options.flatMap(({key, words}) => (key === 'identityfile' ? words : []));
   const configuredKeys = (ssh.identity_file === undefined ? fromFile : [ssh.identity_file]).map((path) => ({
     path: expand(path),
     isExplicit: true,
   }));
   const defaultKeys = defaultKeyNames.map((name) => ({path: join(environment.home, '.ssh', name), isExplicit: false}));
-  const alias = first(options, 'hostkeyalias');
-  const proxyCommand = first(options, 'proxycommand');
+  const proxyCommand = proxyOf(options, 'proxycommand');
   return {
     host,
     address,
     port,
     user,
     identityFiles: configuredKeys.length > 0 ? configuredKeys : defaultKeys,
-    identitiesOnly: first(options, 'identitiesonly')?.toLowerCase() === 'yes',
-    agent: agentOf(first(options, 'identityagent'), environment, expand),
+    identitiesOnly: firstWord(options, 'identitiesonly')?.toLowerCase() === 'yes',
+    agent: agentOf(firstWord(options, 'identityagent'), environment, expand),
     knownHosts: knownHostsOf(ssh, options, environment).map(expand),
     aliases: [...(alias === undefined ? [] : [alias]), ...parts.aliases],
     hostKey: ssh.host_key,
     jumps: parseJumps(parts.jump),
     proxyCommand: parts.jump === undefined && proxyCommand?.toLowerCase() !== 'none' ? proxyCommand : undefined,
     connectTimeoutMs: ssh.connect_timeout * 1000,
+    unsupported: [...new Set([...options.flatMap(unsupportedIn), ...unknownTokens])],
   };
 }
 
-function knownHostsOf(ssh: SshConfig, options: SshOptions, environment: SshEnvironment): readonly string[] {
+/** ssh2 cannot log in with a certificate. */
+function unsupportedIn({key, words}: SshLine): readonly string[] {
+  if (key === 'certificatefile') return ['CertificateFile'];
+  return key === 'match' ? words.map((criterion) => `Match ${criterion}`) : [];
+}
+
+function knownHostsOf(ssh: SshConfig, options: readonly SshLine[], environment: SshEnvironment): readonly string[] {
   if (ssh.known_hosts !== undefined) return [ssh.known_hosts];
   const words = (key: string): readonly string[] =>
-    (options[key] ?? []).flatMap((value) => value.split(/\s+/)).filter((one) => one !== '' && one !== 'none');
+    (options.find((line) => line.key === key)?.words ?? []).filter((one) => one !== 'none');
   const own = words('userknownhostsfile');
   const system = words('globalknownhostsfile');
   return [
@@ -181,19 +211,6 @@ function agentOf(
 ): string | undefined {
   if (identityAgent === undefined || identityAgent === 'SSH_AUTH_SOCK') return environment.agent;
   return identityAgent.toLowerCase() === 'none' ? undefined : expand(identityAgent);
-}
-
-function expandPath(
-  path: string,
-  tokens: {readonly home: string; readonly host: string; readonly user: string},
-): string {
-  const {home, host, user} = tokens;
-  const values: Readonly<Record<string, string>> = {'%d': home, '%h': host, '%r': user, '%%': '%'};
-  return path.replace(/^~(?=\/|$)/, home).replace(/%[dhr%]/g, (token) => values[token] ?? token);
-}
-
-function first(options: SshOptions, key: string): string | undefined {
-  return options[key]?.[0];
 }
 
 function numberOf(text: string | undefined, otherwise: number): number {

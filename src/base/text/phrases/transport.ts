@@ -81,7 +81,6 @@ export const transportPhrases = definePhrases(() => ({
   'the jump host {jump} cannot reach {address}: {why}': '점프 호스트 {jump}에서 {address}에 접속할 수 없습니다: {why}',
   'test the connection from the jump host: {command}': '점프 호스트에서 연결을 확인하십시오: {command}',
   '"{given}" is not in the form [user@]host[:port]': '[user@]host[:port] 형식이 아닙니다: {given}',
-  'cannot be parsed: {why}': '해석할 수 없습니다: {why}',
   'Include is nested more than {count} levels deep': 'Include 중첩이 {count}겹을 넘습니다',
   '{name} exited (code {how})': '{name}이(가) 종료되었습니다(종료 코드 {how})',
   'connecting from {jump} to {target}': '{jump}에서 {target}(으)로 연결',
@@ -169,4 +168,8 @@ export const transportPhrases = definePhrases(() => ({
   'run this in a terminal, or allow passwordless sudo: add {rule} to /etc/sudoers.d/hpcha':
     '터미널에서 실행하거나, 비밀번호 없는 sudo를 허용하십시오: /etc/sudoers.d/hpcha에 {rule}',
   'the host stopped responding': '서버가 더 이상 응답하지 않음',
+  'these settings of your ssh configuration are not supported and were skipped: {names}':
+    'ssh 설정 중 다음 항목은 지원하지 않아 건너뛰었습니다: {names}',
+  '@cert-authority in known_hosts is not supported, so the key itself must be listed':
+    'known_hosts의 @cert-authority는 지원하지 않으므로 키 자체를 등록해야 합니다',
 }));
