@@ -37,7 +37,7 @@ describe('an unknown key', () => {
   });
 
   it('lists only the valid keys if none is close', () => {
-    expect(messages(withChannel('tls: true'))).toContain('do: valid keys here: type,');
+    expect(messages(withChannel('zone: east'))).toContain('do: valid keys here: type,');
   });
 
   it('points from gpus to gres', () => {

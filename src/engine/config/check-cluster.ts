@@ -40,7 +40,7 @@ export function checkCluster(config: ClusterConfig, source: YamlSource): readonl
 }
 
 /** The resolved controllers are sorted by priority, so their positions must be looked up in the file. */
-function hostLocations(source: YamlSource): Locations {
+export function hostLocations(source: YamlSource): Locations {
   const names = (section: 'controllers' | 'compute_nodes'): readonly unknown[] => {
     const nodes =
       isRecord(source.value) && isRecord(source.value['nodes']) ? source.value['nodes'][section] : undefined;

@@ -130,7 +130,7 @@ function checkRedis(config: ClusterConfig, report: Report): void {
     report(
       'error',
       ['redis', 'sentinel', 'quorum'],
-      t('{count} sentinels can never reach a quorum of {quorum}', {quorum: sentinel.quorum, count: members}),
+      t('a quorum of {quorum} exceeds the number of sentinels, {count}', {quorum: sentinel.quorum, count: members}),
       t('set it to {count}', {count: majorityOf(members)}),
     );
   }

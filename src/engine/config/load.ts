@@ -9,7 +9,8 @@ import {joinTexts} from '../../base/core/message.ts';
 import type {Secret, SecretValues} from '../../base/core/secret.ts';
 import {t} from '../../base/text/phrases.ts';
 import {acceptForms} from './accepted-forms.ts';
-import {checkCluster} from './check-cluster.ts';
+import {checkCluster, hostLocations} from './check-cluster.ts';
+import {checkDeployable, checkLocalFiles} from './check-deployable.ts';
 import {isAboutNodesOption} from './check-partition-nodes.ts';
 import {rejectPlaceholders} from './check-secrets.ts';
 import {isAboutSlurmAccounts} from './check-slurm-accounts.ts';
@@ -19,7 +20,7 @@ import {groupMessages} from './group-messages.ts';
 import {readSshPassword} from './legacy/ssh-password.ts';
 import type {Translation} from './legacy/translate.ts';
 import {isLegacyFile, translateLegacyFile} from './legacy/translate.ts';
-import type {ConfigMessage, KeyPath} from './message.ts';
+import type {ConfigMessage, KeyPath, Report} from './message.ts';
 import {fileMessage, formatMessage, keyName} from './message.ts';
 import {tooManyNodesMessages} from './node-limits.ts';
 import {secretValues} from './public-config.ts';
@@ -70,12 +71,16 @@ export async function loadConfig(path: string, env: Variables, edited?: string):
   const decisions = translation?.messages ?? [];
   const isForSetup = (message: ConfigMessage): boolean => isAboutSlurmAccounts(message) || isAboutNodesOption(message);
   const others = messages.filter((message) => !decisions.includes(message) && !isForSetup(message));
+  const setupWarnings = messages.filter(isForSetup);
+  checkDeployable(config, hostLocations(source), (_level, key, what, hint) =>
+    setupWarnings.push(messageAt(source, key, 'warning', what, hint)),
+  );
   return {
     path,
     config,
     secrets: secretValues(config),
     warnings: [...decisionsSummary(path, groupMessages(decisions, source)), ...groupMessages(others, source)],
-    setupWarnings: messages.filter(isForSetup),
+    setupWarnings,
     shellVariables: overriddenVariables(source, env),
     ...(sshPassword === undefined ? {} : {sshPassword}),
   };
@@ -87,6 +92,8 @@ type ReviewOptions = {
   readonly edited?: string | undefined;
   /** Also reject a file that can be monitored but not deployed, and report what a plan would report about it. */
   readonly mustBeDeployable?: boolean;
+  /** With `mustBeDeployable`, a further check whose code is outside this directory. */
+  readonly alsoCheck?: (config: ClusterConfig, report: Report) => Promise<void>;
 };
 
 /** Like `loadConfig`, but returns everything that `config check` shows. */
@@ -95,7 +102,7 @@ export async function reviewFile(path: string, env: Variables, options: ReviewOp
   const text = await readPrivateFile(path);
   const review = reviewConfig(path, edited ?? text, env);
   const {config, source} = review;
-  const beforeDeployment = mustBeDeployable ? deploymentMessages(review, env) : [];
+  const beforeDeployment = mustBeDeployable ? await deploymentMessages(review, dirname(path), env, options) : [];
   const messages = [...review.messages, ...beforeDeployment].map(
     (message): ConfigMessage =>
       !mustBeDeployable && config !== undefined && isAboutNodesOption(message)
@@ -119,10 +126,19 @@ export async function reviewFile(path: string, env: Variables, options: ReviewOp
   return {...review, messages, config: withLocalPaths(config, dirname(path)), source};
 }
 
-function deploymentMessages({config, source}: ConfigReview, env: Variables): readonly ConfigMessage[] {
+async function deploymentMessages(
+  {config, source}: ConfigReview,
+  directory: string,
+  env: Variables,
+  {alsoCheck}: ReviewOptions,
+): Promise<readonly ConfigMessage[]> {
   if (config === undefined || source === undefined) return [];
   const messages = [...overriddenVariableMessages(source, env)];
-  rejectPlaceholders(config, (level, path, what, hint) => messages.push(messageAt(source, path, level, what, hint)));
+  const report: Report = (level, path, what, hint) => messages.push(messageAt(source, path, level, what, hint));
+  rejectPlaceholders(config, report);
+  checkDeployable(config, hostLocations(source), report);
+  await checkLocalFiles(withLocalPaths(config, directory), report);
+  await alsoCheck?.(config, report);
   return messages;
 }
 

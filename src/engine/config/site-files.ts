@@ -4,6 +4,7 @@ import {readFile, stat} from 'node:fs/promises';
 import {resolve} from 'node:path';
 import type {Snapshot} from '../../base/core/snapshot.ts';
 import {notUtf8, unixText} from './file-text.ts';
+import type {KeyPath} from './message.ts';
 import type {ClusterConfig} from './schema.ts';
 
 const slurmKeys = ['prolog', 'epilog', 'job_submit', 'topology'] as const;
@@ -27,11 +28,20 @@ export function withLocalPaths(config: ClusterConfig, directory: string): Cluste
   };
 }
 
+/** The files whose text becomes part of a plan, each with the key that names it. */
+export function localFiles({slurm, web}: ClusterConfig): readonly {readonly key: KeyPath; readonly path: string}[] {
+  return [
+    ...(slurm.include ?? []).map((path, index) => ({key: ['slurm', 'include', index], path})),
+    ...slurmKeys.map((key) => ({key: ['slurm', key], path: slurm[key]})),
+    {key: ['web', 'nginx_include'], path: web.nginx_include},
+  ].flatMap(({key, path}) => (path === undefined ? [] : {key, path}));
+}
+
 /**
  * The files are read only for planning, so that `status` cannot fail because of them. Line endings are converted to
  * Unix, or a prolog would not start.
  */
-export async function readSiteFiles({slurm, web}: ClusterConfig): Promise<NonNullable<Snapshot['siteFiles']>> {
+export async function readSiteFiles(config: ClusterConfig): Promise<NonNullable<Snapshot['siteFiles']>> {
   const read = async (path: string) => {
     if ((await stat(path)).size > 1024 * 1024) return {unreadable: '> 1 MiB'};
     const text = unixText(await readFile(path));
@@ -39,12 +49,9 @@ export async function readSiteFiles({slurm, web}: ClusterConfig): Promise<NonNul
     if (line >= 0) return {unreadable: `line ${line + 1} is not valid UTF-8; save the file with the encoding UTF-8`};
     return {text: text.replace(/(?<=[^\n])$/, '\n')};
   };
-  const paths = [...(slurm.include ?? []), ...slurmKeys.map((key) => slurm[key]), web.nginx_include].filter(
-    (path) => path !== undefined,
-  );
   return Object.fromEntries(
     await Promise.all(
-      paths.map(async (path) => [
+      localFiles(config).map(async ({path}) => [
         path,
         await read(path).catch((error: NodeJS.ErrnoException) => ({unreadable: error.code ?? error.message})),
       ]),

@@ -1,6 +1,7 @@
 // Which slurm.conf settings a site may set under `options`, and which ones hpcha-tui manages.
 
-import {sameKey} from '../../base/core/slurm-conf.ts';
+import {sameKey, slurmGlobals, slurmValue} from '../../base/core/slurm-conf.ts';
+import type {ClusterConfig} from './schema.ts';
 
 /** Settings that high availability or the systemd units depend on. */
 const managedSettings = [
@@ -42,4 +43,13 @@ export function isSlurmOption(key: string, value = ''): boolean {
 
 export function isAccountingOption(key: string): boolean {
   return !/^(Dbd|Storage|AuthType$|SlurmUser$|PidFile$|LogFile$|CommunicationParameters$)/i.test(key);
+}
+
+/** Settings that Slurm reads as `days-hours:minutes:seconds`, and those that it reads as megabytes. */
+export const timeSettings = /^(DefaultTime|MaxTime|PreemptExemptTime|PriorityDecayHalfLife|PriorityMaxAge)$/i;
+export const memorySettings = /^(Def|Max)MemPer(CPU|GPU|Node)$/i;
+
+export function selectsWholeNodes({options = {}, lines = []}: ClusterConfig['slurm']): boolean {
+  const given = Object.entries(options).map(([key, value]) => [key, String(value)] as const);
+  return /linear/i.test(slurmValue([...given, ...slurmGlobals(lines.join('\n'))], 'SelectType') ?? '');
 }

@@ -4,7 +4,11 @@ import * as z from 'zod';
 import {port} from './value-schemas.ts';
 
 export const sshSchema = z.strictObject({
-  user: z.string().min(1).default('root').describe('Account to log in as. An account other than root needs sudo.'),
+  user: z
+    .string()
+    .regex(/^[^\s#]+$/, 'an account name without spaces or #')
+    .default('root')
+    .describe('Account to log in as. An account other than root needs sudo.'),
   port: port.default(22).describe('SSH port.'),
   identity_file: z
     .string()

@@ -5,10 +5,12 @@ import {definePhrases} from '../../core/message-catalogue.ts';
 export const cliPhrases = definePhrases(() => ({
   'line {line}, {key}: {what}': '{line}행 {key}: {what}',
   'warning: {what}': '경고: {what}',
-  '{path}: valid. {cluster}: {controllers} controllers, 1 compute node, VIP {vip}':
-    '{path}: 설정 검증 통과. {cluster}: 컨트롤러 {controllers}대, 계산 노드 1대, VIP {vip}',
-  '{path}: valid. {cluster}: {controllers} controllers, {nodes} compute nodes, VIP {vip}':
-    '{path}: 설정 검증 통과. {cluster}: 컨트롤러 {controllers}대, 계산 노드 {nodes}대, VIP {vip}',
+  '{path}: valid. {cluster}: {controllers}, {nodes}, VIP {vip}':
+    '{path}: 설정 검증 통과. {cluster}: {controllers}, {nodes}, VIP {vip}',
+  '1 controller': '컨트롤러 1대',
+  '{count} controllers': '컨트롤러 {count}대',
+  '1 compute node': '계산 노드 1대',
+  '{count} compute nodes': '계산 노드 {count}대',
   'Allowed choices are {names}.': '선택 가능: {names}',
   'expected seconds, more than 0 and at most 3600': '0보다 크고 3600 이하인 초를 입력하십시오',
   'expected a number from 0.25 to 64': '0.25~64의 숫자를 입력하십시오',

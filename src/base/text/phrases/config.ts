@@ -238,7 +238,8 @@ export const configPhrases = definePhrases(() => ({
   'Redis cluster mode requires three controllers with redis, but the configuration has {count}':
     'Redis cluster 모드에는 redis 컨트롤러 3대가 필요한데 {count}대뿐입니다',
   'use mode: sentinel, or add controllers': 'mode: sentinel로 쓰거나 컨트롤러를 추가하십시오',
-  '{count} sentinels can never reach a quorum of {quorum}': '센티널 {count}개로는 쿼럼 {quorum}을(를) 채울 수 없습니다',
+  'a quorum of {quorum} exceeds the number of sentinels, {count}':
+    '센티널 {count}개로는 쿼럼 {quorum}을(를) 채울 수 없습니다',
   'set it to {count}': '{count}(으)로 쓰십시오',
   'with fewer than 3 sentinels ({count} configured), Redis cannot fail over when a controller fails':
     '센티널이 3개 미만({count}개)이면 컨트롤러 장애 시 Redis가 페일오버할 수 없습니다',
@@ -397,4 +398,36 @@ export const configPhrases = definePhrases(() => ({
   '{variables} cannot be imported; check the ssh section':
     '{variables}은(는) 가져올 수 없습니다. ssh 섹션을 확인하십시오',
   '{variable} of {host} must be a single value': '{host}의 {variable}에는 값을 하나만 지정해야 합니다',
+  'an account name without spaces or #': '공백이나 #이 없는 계정 이름',
+  'Slurm would use {product} CPUs instead of {cpus}: sockets x cores x threads is {sockets} x {cores} x {threads}':
+    'Slurm은 CPU {cpus}개가 아니라 {product}개를 사용합니다: 소켓 {sockets} x 코어 {cores} x 스레드 {threads}',
+  'copy the numbers that slurmd -C prints on the node': '노드에서 slurmd -C가 출력하는 값을 그대로 적으십시오',
+  '{host} would get {address}, the network or broadcast address of {subnet}':
+    '{host}의 주소 {address}은(는) {subnet}의 네트워크 주소 또는 브로드캐스트 주소입니다',
+  'change the address or split the range; if the subnet is larger, correct the prefix of its VIP':
+    '주소를 바꾸거나 범위를 나누십시오. 서브넷이 더 크면 그 VIP의 프리픽스를 고치십시오',
+  'Slurm cannot read {value}; write it like {example}': 'Slurm이 읽을 수 없는 값입니다: {value}. 예: {example}',
+  'select/linear allocates whole nodes, so slurmctld rejects {value}':
+    'select/linear는 노드 단위로 할당하므로 slurmctld가 {value}을(를) 거부합니다',
+  'use CR_Memory, or remove this setting': 'CR_Memory를 쓰거나 이 설정을 삭제하십시오',
+  'add it to slurm.qos, unless it already exists in the accounting': '어카운팅에 아직 없다면 slurm.qos에 추가하십시오',
+  'the QOS {name} is not defined in slurm.qos': 'QOS {name}이(가) slurm.qos에 정의되어 있지 않습니다',
+  'cannot read {path}: {why}': '{path}을(를) 읽을 수 없습니다: {why}',
+  'a relative path starts in the directory of the configuration file':
+    '상대 경로는 설정 파일이 있는 디렉터리가 기준입니다',
+  'the fields can be passed only to a script for bash or sh': '필드 값은 bash 또는 sh 스크립트에만 전달할 수 있습니다',
+  'unknown job option {name}': '알 수 없는 작업 옵션입니다: {name}',
+  '{value} is not a valid value of this job option': '이 작업 옵션에 쓸 수 없는 값입니다: {value}',
+  'this app has no field {name}': '이 앱에는 {name} 필드가 없습니다',
+  'set ANSIBLE_VAULT_PASSWORD_FILE to a file with the password of the vault':
+    '볼트 비밀번호가 든 파일을 ANSIBLE_VAULT_PASSWORD_FILE에 지정하십시오',
+  'use the name that hostname -s prints on that host': '해당 호스트에서 hostname -s가 출력하는 이름을 쓰십시오',
+  '{variable} of {host} ends in a comment, which Ansible reads as part of the value':
+    '{host}의 {variable} 끝에 주석이 있습니다. Ansible은 이를 값의 일부로 읽습니다',
+  'move the comment to a line of its own': '주석을 별도의 줄로 옮기십시오',
+  'one controller gives no failover; the file keeps a single replica of the volume':
+    '컨트롤러가 한 대이면 페일오버할 수 없습니다. 볼륨 복제본은 하나로 설정됩니다',
+  'two controllers need a third host for quorum; name its group with --witness, or add it as nodes.witness':
+    '컨트롤러가 두 대이면 쿼럼을 위한 세 번째 호스트가 필요합니다. --witness로 그 그룹을 지정하거나 nodes.witness에 추가하십시오',
+  '{variable} was not imported': '{variable}은(는) 가져오지 않았습니다',
 }));

@@ -10,7 +10,8 @@ import {slurmNodes} from '../../../engine/config/hosts.ts';
 import type {Fate} from '../../../engine/config/legacy/rules.ts';
 import type {Translation} from '../../../engine/config/legacy/translate.ts';
 import {reviewFile} from '../../../engine/config/load.ts';
-import type {ConfigMessage} from '../../../engine/config/message.ts';
+import type {ConfigMessage, Report} from '../../../engine/config/message.ts';
+import type {ClusterConfig} from '../../../engine/config/schema.ts';
 import type {CliIo} from '../io.ts';
 import {languageOf} from '../language.ts';
 import {printWarnings} from '../loaded-config.ts';
@@ -30,7 +31,11 @@ export async function runConfigCheck(
 ): Promise<number> {
   const path = findConfig(options.config, io.env, io.cwd);
   const all = options.all ?? false;
-  const {config, messages, source, translation} = await reviewFile(path, io.env, {all, mustBeDeployable: true});
+  const {config, messages, source, translation} = await reviewFile(path, io.env, {
+    all,
+    mustBeDeployable: true,
+    alsoCheck: checkApps,
+  });
   if (options.json) {
     const keys = translation === undefined ? {} : {keys: Object.fromEntries(translation.fates)};
     io.stdout(`${JSON.stringify({schema: 1, path, valid: true, warnings: messages, ...keys})}\n`);
@@ -47,20 +52,22 @@ export async function runConfigCheck(
     for (const message of openDecisions) io.stdout(`${translate(formatDecision(message), language)}\n`);
   }
   printWarnings(io, shown(messages.filter((message) => !decisions.includes(message))), language);
-  const nodes = slurmNodes(config).length;
-  const summary = {
+  const [controllers, nodes] = [config.nodes.controllers.length, slurmNodes(config).length];
+  const success = t('{path}: valid. {cluster}: {controllers}, {nodes}, VIP {vip}', {
     path,
     cluster: config.cluster.name,
-    controllers: config.nodes.controllers.length,
+    controllers: controllers === 1 ? t('1 controller') : t('{count} controllers', {count: controllers}),
+    nodes: nodes === 1 ? t('1 compute node') : t('{count} compute nodes', {count: nodes}),
     vip: config.network.vip,
-  };
-  const success =
-    nodes === 1
-      ? t('{path}: valid. {cluster}: {controllers} controllers, 1 compute node, VIP {vip}', summary)
-      : t('{path}: valid. {cluster}: {controllers} controllers, {nodes} compute nodes, VIP {vip}', {...summary, nodes});
+  });
   io.stdout(`${translate(success, language)}\n`);
   if (translation !== undefined) io.stdout(`${oldFileText(language, 'next')}\n`);
   return 0;
+}
+
+async function checkApps(config: ClusterConfig, report: Report): Promise<void> {
+  if (config.web.apps !== undefined)
+    (await import('../../../portal/apps/check-own-apps.ts')).checkOwnApps(config, report);
 }
 
 /** The file name is omitted, because the report's first line has it. */
