@@ -34,7 +34,17 @@ describe('a flag that takes one value', () => {
   it('is found in every command', () => {
     expect(single.length).toBeGreaterThan(40);
     expect([...new Set(all.filter(({many}) => many).map(({flag}) => flag))].sort()).toEqual([
-      ...['--cluster', '--config', '--override', '--skip-phase', '--skip-test'],
+      ...[
+        '--cluster',
+        '--compute',
+        '--config',
+        '--controllers',
+        '--login',
+        '--override',
+        '--skip-phase',
+        '--skip-test',
+        '--witness',
+      ],
     ]);
   });
 

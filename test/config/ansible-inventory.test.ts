@@ -100,11 +100,64 @@ describe('config init --inventory', () => {
     ['an encrypted value', list({n01: {ansible_host: {__ansible_vault: 'x'}}}), [], /is encrypted/],
     ['a loopback address', list({n01: {ansible_host: '127.0.1.1'}}), [], /n01 has no IPv4 address/],
     ['a host without a name', list({}, {login: {hosts: ['192.0.2.9']}}), [], /192.0.2.9 is not a host name/],
+    [
+      'a comment in a value',
+      list({n01: {ansible_host: '192.0.2.11', ansible_user: 'admin  # all'}}),
+      [],
+      /ansible_user of n01 .*comment/,
+    ],
     ['two witnesses', list(), ['--witness', 'rack1'], /only one witness/],
     ['an INI file without Ansible', '[controllers]\nhead1\n', [], /ansible-inventory is not installed/],
   ])('refuses %s and creates no file', async (_name, content, words, message) => {
     const {code, err} = await init(content, ...words);
     expect([code, err, existsSync(file())]).toEqual([78, expect.stringMatching(message), false]);
+  });
+
+  it('imports and exports the storage addresses of a witness and a login node', async () => {
+    const host = (last: number) => ({ansible_host: `192.0.2.${last}`, hpcha_storage_address: `198.51.100.${last}`});
+    const hosts = {head1: {...host(1), hpcha_vip: '192.0.2.100'}, head2: host(2), w: host(3), door: host(20)};
+    await init(list(hosts, {controllers: {hosts: ['head1', 'head2']}, witness: {hosts: ['w']}}));
+    const exported = parse((await run('config', 'inventory', '--config', file())).out).all.hosts;
+    expect(exported).toMatchObject({w: host(3), door: host(20)});
+  });
+
+  it('names each variable that it did not use, with the nearest key', async () => {
+    const {err} = await init(
+      list({head2: {ansible_host: '192.0.2.2', hpcha_gpus: 4, hpcha_feature: 'ib', hpcha_weight: 1}}),
+    );
+    expect(err).toMatch(
+      /hpcha_gpus .*hpcha_gres\?\nhpcha_feature .*hpcha_features\?\nhpcha_weight was not imported\n$/,
+    );
+  });
+
+  it('imports a node with an underscore in its name', async () => {
+    await init(
+      list(
+        {gpu_node1: {ansible_host: '192.0.2.31', hpcha_cpus: 1, hpcha_memory: 1}},
+        {compute: {hosts: ['gpu_node1']}},
+      ),
+    );
+    expect((await loadConfig(file(), {})).config.nodes.compute_nodes[0].hostname).toBe('gpu_node1');
+  });
+
+  it.each(['--compute cpu --compute gpu', '--compute cpu,gpu'])('takes several groups with %s', async (words) => {
+    await init(list({}, {cpu: {hosts: ['n01']}, gpu: {hosts: ['n02', 'n01']}}), ...words.split(' '));
+    expect(parse(readFileSync(file(), 'utf8')).nodes.compute_nodes[0].hostname).toBe('n[01-02]');
+  });
+
+  it('writes a valid file for one controller, and says that it gives no failover', async () => {
+    expect((await init(list({}, {controllers: {hosts: ['head1']}}))).err).toContain('one controller gives no failover');
+    expect((await run('config', 'check', '--config', file())).code).toBe(0);
+  });
+
+  it('says immediately that two controllers need a witness', async () => {
+    expect((await init(list({}, {controllers: {hosts: ['head1', 'head2']}}))).err).toContain('--witness');
+  });
+
+  it('names the variable that lets Ansible open its vault', async () => {
+    const fails = '#!/bin/sh\necho "[ERROR]: Attempting to decrypt but no vault secrets found." >&2; exit 4';
+    writeFileSync(join(directory, 'ansible-inventory'), fails, {mode: 0o700});
+    expect((await init('[controllers]\nhead1\n')).err).toContain('ANSIBLE_VAULT_PASSWORD_FILE');
   });
 
   it('refuses an oversized file without reading it', async () => {

@@ -4,13 +4,13 @@ import pMap from 'p-map';
 import type {Text} from '../../base/core/message.ts';
 import {isDeepEqual} from '../../base/core/plan-equality.ts';
 import {shortName} from '../../base/core/short-name.ts';
-import {compressHostlist} from '../../base/core/slurm-hostlist.ts';
 import {t} from '../../base/text/phrases.ts';
 import {foldNodeRanges} from '../../engine/config/node-range.ts';
 import {hostname as hostnameSchema, ipv4} from '../../engine/config/value-schemas.ts';
-import {type Inventory, inventoryError} from './read-inventory.ts';
+import {failoverWarnings, skippedHostWarnings, skippedVariableWarnings, unusedKeyWarnings} from './import-warnings.ts';
+import {hostsBelow, type Inventory, inventoryError} from './read-inventory.ts';
 import {type Role, roles} from './roles.ts';
-import {connectionVariables, keysOfRole, variableOf} from './variables.ts';
+import {connectionVariables, keysOfRole, networkKeys, variableOf} from './variables.ts';
 
 type Settings = Readonly<Record<string, unknown>>;
 type Connection = {readonly hostname: string; readonly ip_address: string; readonly ssh: Settings};
@@ -20,29 +20,40 @@ export type ImportedHosts = {
   /** The SSH settings, if all hosts have the same. Otherwise each entry has its own. */
   readonly ssh: Settings;
   readonly network: Settings;
+  readonly storage?: Settings;
+  readonly redis?: Settings;
   readonly warnings: readonly Text[];
 };
 
 export type ImportOptions = {
   /** A group that is named here must exist. Without an entry, a role has the group of its own name. */
-  readonly groups: Readonly<Partial<Record<Role, string>>>;
+  readonly groups: Readonly<Partial<Record<Role, readonly string[]>>>;
   /** Resolves to undefined if the name has no IPv4 address. */
   readonly resolveName: (name: string) => Promise<string | undefined>;
 };
 
 const concurrentLookups = 16;
 
+/** The defaults of these keys need three controllers. */
+const singleControllerSections = {storage: {gluster: {replica_count: 1}}, redis: {sentinel: {quorum: 1}}};
+
 export async function importHosts(inventory: Inventory, options: ImportOptions): Promise<ImportedHosts> {
-  const membersOf = (role: Role): readonly string[] => groupMembers(inventory, role, options.groups[role]);
+  const membersOf = (role: Role): readonly string[] => [
+    ...new Set((options.groups[role] ?? [undefined]).flatMap((group) => groupMembers(inventory, role, group))),
+  ];
   const [controllers = [], witnesses = [], compute = [], login = []] = roles.map(membersOf);
   if (witnesses.length > 1) throw inventoryError(inventory.path, t('a cluster can have only one witness'));
   // A controller or a compute node already has everything that a login node gets.
   const hasOtherRole = new Set([...controllers, ...compute]);
   const loginOnly = login.filter((name) => !hasOtherRole.has(name));
   const names = [...new Set([...controllers, ...witnesses, ...compute, ...loginOnly])];
-  const connections = await pMap(names, (name) => connectionOf(inventory, name, options), {
-    concurrency: concurrentLookups,
-  });
+  const connections = await pMap(
+    names,
+    (name) => connectionOf(inventory, name, !controllers.includes(name) && !witnesses.includes(name), options),
+    {
+      concurrency: concurrentLookups,
+    },
+  );
   const sshOfFirst = connections[0]?.ssh ?? {};
   const isSshShared = connections.every(({ssh}) => isDeepEqual(ssh, sshOfFirst));
   const connectionByName = new Map(names.map((name, index) => [name, connections[index]]));
@@ -52,7 +63,9 @@ export async function importHosts(inventory: Inventory, options: ImportOptions):
       if (connection === undefined) return [];
       const {ssh, ...address} = connection;
       const isSecondEntry = role === 'compute' && controllers.includes(name);
-      const keys = keysOfRole[role].filter((key) => !(isSecondEntry && key === 'aliases'));
+      const keys = keysOfRole[role].filter(
+        (key) => !(isSecondEntry && (key === 'aliases' || key === 'storage_address')),
+      );
       const hasOwnSsh = !isSshShared && !isSecondEntry && Object.keys(ssh).length > 0;
       const type = role === 'login' && {node_type: 'login'};
       return {...address, ...type, ...settingsOf(inventory, name, keys), ...(hasOwnSsh && {ssh})};
@@ -66,8 +79,14 @@ export async function importHosts(inventory: Inventory, options: ImportOptions):
       compute_nodes: nodes.every(hasValidAliases) ? foldNodeRanges(nodes) : nodes,
     },
     ssh: isSshShared ? sshOfFirst : {},
-    network: settingsOf(inventory, controllers[0] ?? '', ['vip', 'vip_prefix']),
-    warnings: [...skippedHostWarnings(inventory, names), ...skippedVariableWarnings(inventory, names)],
+    network: settingsOf(inventory, controllers[0] ?? '', networkKeys),
+    ...(controllers.length === 1 && singleControllerSections),
+    warnings: [
+      ...failoverWarnings(controllers.length + witnesses.length),
+      ...skippedHostWarnings(inventory, names),
+      ...skippedVariableWarnings(inventory, names),
+      ...unusedKeyWarnings(inventory, {controllers, witness: witnesses, compute, login: loginOnly}),
+    ],
   };
 }
 
@@ -87,19 +106,24 @@ function groupMembers(inventory: Inventory, role: Role, chosen: string | undefin
   );
 }
 
-/** The loop also visits the groups that it adds to the set. Each is visited once, so a cycle is harmless. */
-function hostsBelow({groups}: Inventory, group: string): readonly string[] {
-  const reached = new Set([group]);
-  for (const name of reached) for (const child of groups.get(name)?.children ?? []) reached.add(child);
-  return [...new Set([...reached].flatMap((name) => groups.get(name)?.hosts ?? []))];
-}
-
-async function connectionOf(inventory: Inventory, name: string, {resolveName}: ImportOptions): Promise<Connection> {
-  if (ipv4.safeParse(name).success || !hostnameSchema.safeParse(shortName(name)).success)
+async function connectionOf(
+  inventory: Inventory,
+  name: string,
+  isNode: boolean,
+  {resolveName}: ImportOptions,
+): Promise<Connection> {
+  if (ipv4.safeParse(name).success)
     throw inventoryError(
       inventory.path,
       t('{host} is not a host name', {host: name}),
       t('list the host by its name, and set its IP address as ansible_host'),
+    );
+  // Slurm accepts an underscore in the name of a node.
+  if (!hostnameSchema.safeParse(isNode ? shortName(name).replaceAll('_', '-') : shortName(name)).success)
+    throw inventoryError(
+      inventory.path,
+      t('{host} is not a host name', {host: name}),
+      t('use the name that hostname -s prints on that host'),
     );
   const setting = (key: keyof typeof connectionVariables): string | undefined =>
     connectionVariables[key].map((variable) => textValue(inventory, name, variable)).find((each) => each !== undefined);
@@ -136,26 +160,16 @@ function textValue(inventory: Inventory, name: string, variable: string): string
 /** ansible-inventory neither evaluates templates nor decrypts values. */
 function plainValue(inventory: Inventory, name: string, variable: string): unknown {
   const value = inventory.variables.get(name)?.[variable] ?? undefined;
+  if (typeof value === 'string' && /\s[#;]/.test(value))
+    throw inventoryError(
+      inventory.path,
+      t('{variable} of {host} ends in a comment, which Ansible reads as part of the value', {variable, host: name}),
+      t('move the comment to a line of its own'),
+    );
   if (!/\{\{|\{%|"__ansible_vault"/.test(JSON.stringify(value) ?? '')) return value;
   throw inventoryError(
     inventory.path,
     t('{variable} of {host} is a template or is encrypted', {variable, host: name}),
     t('give it a plain value in a copy of the inventory'),
   );
-}
-
-function skippedHostWarnings(inventory: Inventory, imported: readonly string[]): readonly Text[] {
-  const isImported = new Set(imported);
-  const skipped = hostsBelow(inventory, 'all').filter((name) => !isImported.has(name));
-  if (skipped.length === 0) return [];
-  return [t('these hosts are in none of the imported groups: {hosts}', {hosts: compressHostlist(skipped)})];
-}
-
-function skippedVariableWarnings({variables}: Inventory, imported: readonly string[]): readonly Text[] {
-  const used = new Set<string>(Object.values(connectionVariables).flat());
-  const affectsLogin = (variable: string): boolean => /^ansible_(ssh_|pass|become_pass)/.test(variable);
-  const all = new Set(imported.flatMap((name) => Object.keys(variables.get(name) ?? {})));
-  const skipped = [...all].filter((variable) => affectsLogin(variable) && !used.has(variable));
-  if (skipped.length === 0) return [];
-  return [t('{variables} cannot be imported; check the ssh section', {variables: skipped.join(', ')})];
 }

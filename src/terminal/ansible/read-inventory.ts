@@ -84,5 +84,15 @@ async function listWithAnsible(path: string, env: Readonly<Record<string, string
       t('install ansible-core, or pass the saved output of: ansible-inventory -i INVENTORY --list'),
     );
   const why = result.exitCode === undefined ? result.shortMessage : result.stderr.trim().slice(-2000);
-  throw inventoryError(path, t('cannot read the inventory: {why}', {why: why ?? ''}));
+  const hint = /vault/i.test(result.stderr)
+    ? t('set ANSIBLE_VAULT_PASSWORD_FILE to a file with the password of the vault')
+    : undefined;
+  throw inventoryError(path, t('cannot read the inventory: {why}', {why: why ?? ''}), hint);
+}
+
+/** The loop also visits the groups that it adds to the set. Each is visited once, so a cycle is harmless. */
+export function hostsBelow({groups}: Inventory, group: string): readonly string[] {
+  const reached = new Set([group]);
+  for (const name of reached) for (const child of groups.get(name)?.children ?? []) reached.add(child);
+  return [...new Set([...reached].flatMap((name) => groups.get(name)?.hosts ?? []))];
 }

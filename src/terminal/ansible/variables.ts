@@ -1,6 +1,6 @@
 // The names under which an Ansible inventory holds what the configuration says about a host.
 
-import {controllerSchema, nodeKeys} from '../../engine/config/nodes-schema.ts';
+import {controllerSchema, nodeKeys, nodesSchema} from '../../engine/config/nodes-schema.ts';
 import type {Role} from './roles.ts';
 
 /** Ansible has an older second name for some variables. The first is the one that is exported. */
@@ -17,10 +17,13 @@ const withoutConnection = (shape: object): readonly string[] =>
 /** The other keys of a host's entry. Each is held by the variable that `variableOf` names. */
 export const keysOfRole: Readonly<Record<Role, readonly string[]>> = {
   controllers: withoutConnection(controllerSchema.shape),
-  witness: [],
+  witness: withoutConnection(nodesSchema.shape.witness.unwrap().shape),
   compute: withoutConnection(nodeKeys.shape),
-  login: ['aliases'],
+  login: ['storage_address', 'aliases'],
 };
+
+/** These keys of the `network` section are read from the first controller. */
+export const networkKeys = ['vip', 'vip_prefix'];
 
 export function variableOf(key: string): string {
   return `hpcha_${key}`;

@@ -5,7 +5,7 @@ import {HpchaError} from '../../base/core/error.ts';
 import {t} from '../../base/text/phrases/command-line.ts';
 import {roles} from '../ansible/roles.ts';
 import {languageOf} from './language.ts';
-import {type Bind, oneConfig} from './options.ts';
+import {type Bind, oneConfig, repeatableOption} from './options.ts';
 
 export function addConfigCommands(program: Command, bind: Bind): void {
   addDiscover(program, bind);
@@ -73,7 +73,7 @@ export function addConfigCommands(program: Command, bind: Bind): void {
 
 function addInit(config: Command, bind: Bind): void {
   const command = config.command('init [file]').option('--inventory <path>');
-  for (const role of roles) command.option(`--${role} <group>`);
+  for (const role of roles) command.addOption(repeatableOption(`--${role} <group>`));
   bind(command, async (io, options, args) => {
     const {runConfigInit} = await import('./config/init.ts');
     const {inventory} = options;
@@ -82,7 +82,7 @@ function addInit(config: Command, bind: Bind): void {
       const {withHostsOfInventory} = await import('./config/inventory.ts');
       return runConfigInit(io, args[0], language, (example) => withHostsOfInventory(example, inventory, io, options));
     }
-    const role = roles.find((each) => options[each] !== undefined);
+    const role = roles.find((each) => String(options[each] ?? '') !== '');
     if (role !== undefined)
       throw new HpchaError({code: 'usage', where: 'config init', what: t('--{role} needs --inventory', {role})});
     return runConfigInit(io, args[0], language);

@@ -28,8 +28,9 @@ export async function withHostsOfInventory(
   options: CommandOptions,
 ): Promise<string> {
   const inventory = await readInventory(resolve(io.cwd, path), io.env);
+  // A repeated option is a list, whose text has commas too.
   const groups = Object.fromEntries(
-    roles.flatMap((role) => (typeof options[role] === 'string' ? [[role, options[role]]] : [])),
+    roles.flatMap((role) => (String(options[role] ?? '') === '' ? [] : [[role, String(options[role]).split(',')]])),
   );
   const {warnings, ...sections} = await importHosts(inventory, {groups, resolveName});
   for (const warning of warnings) io.stderr(`${translate(warning, languageOf(options, io.env))}\n`);
