@@ -57,7 +57,7 @@ const rooms: Readonly<Record<string, Room>> = {
   transport: {
     rooms: ['core', 'text'],
     types: ['config'],
-    packages: ['ssh2', 'mysql2', 'mysql2/promise', 'ioredis', 'ssh-config', 'fast-xml-parser'],
+    packages: ['ssh2', 'mysql2', 'mysql2/promise', 'ioredis', 'fast-xml-parser'],
   },
   // Facts of the cluster, each decided once from what was read.
   cluster: {

@@ -4,6 +4,7 @@ import {pamAdoptComment} from '../../base/core/deployed-choices.ts';
 import type {Content} from '../../base/core/secret.ts';
 import {sameKey, slurmSetting} from '../../base/core/slurm-conf.ts';
 import {compressHostlist} from '../../base/core/slurm-hostlist.ts';
+import {topologyOf} from '../../base/core/slurm-topology.ts';
 import type {Snapshot} from '../../base/core/snapshot.ts';
 import {includedPath} from '../../base/core/written-files.ts';
 import {
@@ -16,6 +17,7 @@ import {
   slurmNodes,
 } from '../../engine/config/hosts.ts';
 import type {ClusterConfig, SlurmNodeConfig} from '../../engine/config/schema.ts';
+import {selectsWholeNodes} from '../../engine/config/slurm-options.ts';
 import {nodeHealthOptions} from '../health/node-health.ts';
 import {hostnames} from '../hostnames.ts';
 import {allHostsSupport} from '../platform.ts';
@@ -116,6 +118,8 @@ function impliedOptions(config: ClusterConfig): Options {
   const {prolog, epilog, job_submit, topology} = config.slurm;
   const {etc} = slurmPaths(config);
   return {
+    // slurmctld does not start with the template's CR_Core_Memory and select/linear.
+    SelectTypeParameters: selectsWholeNodes(config.slurm) ? '' : undefined,
     Prolog: prolog && `${etc}/prolog`,
     Epilog: epilog && `${etc}/epilog`,
     JobSubmitPlugins: job_submit && 'lua',
@@ -168,16 +172,8 @@ function foldedNodes(nodes: readonly SlurmNodeConfig[]): readonly SlurmNodeConfi
 function nodeLine(node: SlurmNodeConfig): string {
   const gres = node.gres === undefined ? '' : ` Gres=${node.gres}`;
   const identity = `NodeName=${node.hostname} NodeAddr=${node.ip_address}`;
-  return `${identity} CPUs=${node.cpus}${topology(node)} RealMemory=${node.memory}${gres} State=UNKNOWN`;
-}
-
-/** If the configuration has no sockets or threads, slurmd reports what it finds, and only the CPU count must match. */
-function topology(node: SlurmNodeConfig): string {
-  if (node.sockets === undefined && node.threads_per_core === undefined) return '';
-  const sockets = node.sockets ?? 1;
-  const threads = node.threads_per_core ?? 1;
-  const cores = Math.max(1, Math.floor(node.cpus / (sockets * threads)));
-  return ` Sockets=${sockets} CoresPerSocket=${cores} ThreadsPerCore=${threads}`;
+  const cpus = [`CPUs=${node.cpus}`, ...topologyOf(node).settings].join(' ');
+  return `${identity} ${cpus} RealMemory=${node.memory}${gres} State=UNKNOWN`;
 }
 
 function partitionLine(partition: ClusterConfig['slurm']['partitions'][number]): string {
