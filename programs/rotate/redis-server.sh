@@ -2,7 +2,8 @@
 #   accept     adds the new password to the old one
 #   replicate  uses the new password to log in to the master
 #   retire     removes the old password
-# usage: check|apply accept|replicate|retire PASSWORD-FILE USER PORT CONFIGURATION-FILE
+#   disconnect closes the user's connections, because Redis does not record which password they used
+# usage: check|apply accept|replicate|retire|disconnect PASSWORD-FILE USER PORT CONFIGURATION-FILE
 set -eu
 verb=$1 change=$2 user=$4 port=$5 configuration=$6
 new=$(cat "$3")
@@ -37,6 +38,7 @@ check-replicate) [ "$(send 'CONFIG GET masterauth' | sed -n 2p)" = "$new" ] ;;
 check-retire) [ "$(send 'ACL LIST' | hashes_in)" = "#$hash" ] && [ "$(hashes_in <"$configuration")" = "#$hash" ] ;;
 apply-accept) run "ACL SETUSER $user #$hash" ;;
 apply-replicate) run "CONFIG SET masterauth \"$new\"" ;;
+apply-disconnect) send "CLIENT KILL USER $user" | grep -qxE '[0-9]+' ;;
 apply-retire)
   set -- "ACL SETUSER $user resetpass #$hash"
   if [ "$user" = default ]; then set -- "CONFIG SET requirepass \"$new\"" "$@"; fi

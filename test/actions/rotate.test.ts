@@ -21,8 +21,8 @@ const planSetup = (snapshot, overrides = []) =>
 const unfinished = (secret: string) => withRunningUnits(servingCluster({underWay: [`rotate_${secret}`]}));
 
 it.each([
-  ['database', 'mariadb-accept slurmdbd slurmdbd-restart web galera-recovery mariadb-retire store'],
-  ['redis', 'redis-accept redis-replicate redis-clients sentinels redis-retire'],
+  ['database', 'mariadb-accept slurmdbd slurmdbd-restart web galera-recovery mariadb-retire mariadb-disconnect store'],
+  ['redis', 'redis-accept redis-replicate redis-clients sentinels redis-retire redis-disconnect'],
   ['monitor', 'mariadb-accept redis-accept monitor monitor-sentinels mariadb-retire redis-retire store'],
   ['munge', 'munge-stage partitions-record partitions-pause munge-switch munge-wait partitions-reopen store'],
   ['slurm-ca', 'slurm-ca-trust slurm-ca-issue slurm-ca-retire slurm-ca store'],

@@ -8,7 +8,7 @@ import {programText} from '../../src/assets.ts';
 import {agentProgram} from '../../src/engine/transport/agent-protocol.ts';
 
 it.each(globSync('*/*.sh', {cwd: join(import.meta.dirname, '../../programs')}))('%s', (name) => {
-  const shell = readFileSync(join(import.meta.dirname, '../../programs', name), 'utf8').includes('It needs bash')
+  const shell = readFileSync(join(import.meta.dirname, '../../programs', name), 'utf8').includes('needs bash')
     ? 'bash'
     : 'sh';
   expect(spawnSync(shell, ['-n'], {input: programText(name), encoding: 'utf8'}).stderr).toBe('');

@@ -32,6 +32,14 @@ async function rotate(words: string, read: () => Promise<readonly string[]> | re
   return {before, after};
 }
 
+const isConnected = (unit: string) => succeeds('server2', `systemctl is-active ${unit}`);
+
+/** Starts a client that stays logged in. */
+async function connect(unit: string, command: string) {
+  await site.on('server2', `systemd-run --unit=${unit} ${command}`);
+  expect(await isConnected(unit)).toBe(true);
+}
+
 const sqlAccepts = (user: string, password: string) =>
   onAll((host) => succeeds(host, `mariadb -h 127.0.0.1 -u ${user} '-p${password}' -e 'SELECT 1'`));
 const redisAccepts = (login: string, port: number) =>
@@ -80,8 +88,14 @@ describe('under load', () => {
     await site.on('server1', 'mariadb', `ALTER USER root@localhost IDENTIFIED VIA unix_socket OR ${password}`);
     await queueShortJobs(10);
 
+    await connect(
+      'sql-client',
+      `mariadb -h server1 -u admin -p${site.variable('DB_ROOT_PASSWORD')} -e 'DO SLEEP(3000)'`,
+    );
+
     const {before, after} = await rotate('database', () => variables.map(site.variable));
 
+    expect(await isConnected('sql-client')).toBe(false);
     for (const [index, user] of ['admin', 'slurm', 'auth'].entries()) {
       expect(await sqlAccepts(user, after[index])).toEqual(everywhere(true));
       expect(await sqlAccepts(user, before[index])).toEqual(everywhere(false));
@@ -92,8 +106,11 @@ describe('under load', () => {
   });
 
   it('redis: servers and sentinels refuse the old password', async () => {
+    await connect('redis-client', `redis-cli -h server1 -a ${site.variable('REDIS_PASSWORD')} subscribe news`);
+
     const {before, after} = await rotate('redis', () => [site.variable('REDIS_PASSWORD')]);
 
+    expect(await isConnected('redis-client')).toBe(false);
     await expectRedisPassword(after[0], before[0]);
   });
 

@@ -5,7 +5,7 @@ import {lastWrittenDirectory} from '../../base/core/written-files.ts';
 import {t} from '../../base/text/phrases.ts';
 import {accountingHosts, controllersWith} from '../../engine/config/hosts.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
-import {idempotentProgram} from '../command-operations.ts';
+import {idempotentProgram, runAlways, shellProgram} from '../command-operations.ts';
 import {hostnames} from '../hostnames.ts';
 import {type Account, databaseAccounts} from '../mariadb/deploy-accounts.ts';
 import {recoveryKey} from '../mariadb/deploy-recovery.ts';
@@ -48,6 +48,14 @@ function accountsOf(config: ClusterConfig): readonly Account[] {
   return databaseAccounts(config).filter(({privileges}) => privileges.kind !== 'monitor');
 }
 
+/** A client that logged in with a leaked password must not stay connected. All others reconnect. */
+function disconnectClients(config: ClusterConfig): PlanFragment {
+  const title = t('close the connections that may have used the old password');
+  const close = runAlways(shellProgram('rotate/mariadb-disconnect', ...accountsOf(config).map(({user}) => user)));
+  const steps = hostnames(controllersWith(config, 'mariadb')).map((on) => ({on, title, ...close}));
+  return stageFragment('rotate-mariadb-disconnect', title, steps, {mode: 'rolling'});
+}
+
 function recoveryKeys({database}: ClusterConfig): readonly SecretRef[] {
   return database.auto_recovery ? [galeraRecoveryKey] : [];
 }
@@ -75,7 +83,7 @@ export const databaseRotation: Rotation = {
   services: ['mariadb', 'slurm', 'web'],
   interruption: () =>
     t(
-      "Nothing. slurmdbd and the web services restart on one controller at a time, so sacct can fail for a few seconds. The site's own programs that use these accounts need the new passwords.",
+      "Nothing. slurmdbd and the web services restart on one controller at a time, so sacct can fail for a few seconds. The site's own programs that use these accounts are disconnected, and need the new passwords.",
     ),
   stages: ({config}) =>
     inSequence(
@@ -100,5 +108,6 @@ export const databaseRotation: Rotation = {
         ),
       ),
       changeAccounts(config, accountsOf(config), 'retire'),
+      disconnectClients(config),
     ),
 };

@@ -6,7 +6,7 @@ import {t} from '../../base/text/phrases.ts';
 import {controllersWith} from '../../engine/config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {archiveRedisKeyFile, snapshotHosts} from '../archive/deploy.ts';
-import {idempotentProgram, waitOnly} from '../command-operations.ts';
+import {idempotentProgram, runAlways, shellProgram, waitOnly} from '../command-operations.ts';
 import {hostnames} from '../hostnames.ts';
 import {type HostStep, inSequence, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {sentinelsAgree} from '../redis/deploy-sentinel.ts';
@@ -26,18 +26,36 @@ const titles: Readonly<Record<ServerChange, () => Text>> = {
   retire: () => t('Redis: remove the old password'),
 };
 
+function instancesOf({redis}: ClusterConfig) {
+  return redis.mode === 'cluster' ? [firstInstance, secondInstance] : [firstInstance];
+}
+
 export function changeServers(config: ClusterConfig, account: RedisAccount, change: ServerChange): PlanFragment {
-  const instances = config.redis.mode === 'cluster' ? [firstInstance, secondInstance] : [firstInstance];
   const args = [change, stagedPath(stagedName), account.user];
   const steps = hostnames(controllersWith(config, 'redis')).flatMap((on) => [
     ...(change === 'accept' ? [stageValue(on, stagedName, [newValue(account.password)])] : []),
-    ...instances.map(({port, file}) => ({
+    ...instancesOf(config).map(({port, file}) => ({
       on,
       title: t('change the server on port {port}', {port}),
       operation: idempotentProgram('rotate/redis-server', 'apply', ...args, String(port), file),
     })),
   ]);
   return stageFragment(`rotate-redis-${change}`, titles[change](), steps);
+}
+
+/** A client that logged in with a leaked password must not stay connected. All others reconnect. */
+function disconnectClients(config: ClusterConfig, {user}: RedisAccount): PlanFragment {
+  const title = t('close the connections that may have used the old password');
+  const steps = hostnames(controllersWith(config, 'redis')).flatMap((on) =>
+    instancesOf(config).map(({port, file}) => ({
+      on,
+      title: t('close the connections to port {port}', {port}),
+      ...runAlways(
+        shellProgram('rotate/redis-server', 'apply', 'disconnect', stagedPath(stagedName), user, String(port), file),
+      ),
+    })),
+  );
+  return stageFragment('rotate-redis-disconnect', title, steps, {mode: 'rolling'});
 }
 
 function sentinelHosts(config: ClusterConfig): readonly ControllerConfig[] {
@@ -79,7 +97,7 @@ export const redisRotation: Rotation = {
   services: ['redis', 'web'],
   interruption: () =>
     t(
-      "Nothing. The sentinels and the web services restart on one controller at a time. If the Redis master fails meanwhile, its failover can wait for the end of this run. The site's own Redis clients need the new password.",
+      "Nothing. The sentinels and the web services restart on one controller at a time. If the Redis master fails meanwhile, its failover can wait for the end of this run. The site's own Redis clients are disconnected, and need the new password.",
     ),
   stages({config}) {
     const account = {user: 'default', password: redisPassword(config)};
@@ -94,6 +112,7 @@ export const redisRotation: Rotation = {
       ),
       awaitSentinels(config),
       changeServers(config, account, 'retire'),
+      disconnectClients(config, account),
     );
   },
 };

@@ -20,17 +20,19 @@ export const actionsRotatePhrases = definePhrases(() => ({
   'change the account {account}': '{account} 계정 변경',
   'give slurmdbd the new password': 'slurmdbd에 새 비밀번호 적용',
   'restart slurmdbd': 'slurmdbd 재시작',
-  "Nothing. slurmdbd and the web services restart on one controller at a time, so sacct can fail for a few seconds. The site's own programs that use these accounts need the new passwords.":
-    '없음. slurmdbd와 웹 서비스가 컨트롤러 한 대씩 재시작되므로 sacct가 몇 초 동안 실패할 수 있습니다. 이 계정을 사용하는 사이트 자체 프로그램에는 새 비밀번호가 필요합니다.',
+  "Nothing. slurmdbd and the web services restart on one controller at a time, so sacct can fail for a few seconds. The site's own programs that use these accounts are disconnected, and need the new passwords.":
+    '없음. slurmdbd와 웹 서비스가 컨트롤러 한 대씩 재시작되므로 sacct가 몇 초 동안 실패할 수 있습니다. 이 계정을 사용하는 사이트 자체 프로그램은 연결이 끊기며 새 비밀번호가 필요합니다.',
   'replace the key of the automatic Galera recovery': 'Galera 자동 복구의 키 교체',
   'Redis: accept the old and the new password': 'Redis: 이전 비밀번호와 새 비밀번호 모두 허용',
   'Redis: replicate with the new password': 'Redis: 새 비밀번호로 복제',
+  'close the connections that may have used the old password': '이전 비밀번호를 사용했을 수 있는 연결 종료',
+  'close the connections to port {port}': '포트 {port}의 연결 종료',
   'Redis: remove the old password': 'Redis: 이전 비밀번호 제거',
   'change the server on port {port}': '{port} 포트의 서버 변경',
   'restart the sentinel with the new password': '새 비밀번호로 Sentinel 재시작',
   'wait until the sentinels have a quorum': 'Sentinel이 쿼럼을 이룰 때까지 대기',
-  "Nothing. The sentinels and the web services restart on one controller at a time. If the Redis master fails meanwhile, its failover can wait for the end of this run. The site's own Redis clients need the new password.":
-    '없음. Sentinel과 웹 서비스가 컨트롤러 한 대씩 재시작됩니다. 그동안 Redis 마스터에 장애가 나면 페일오버가 이 실행이 끝날 때까지 늦어질 수 있습니다. 사이트 자체 Redis 클라이언트에는 새 비밀번호가 필요합니다.',
+  "Nothing. The sentinels and the web services restart on one controller at a time. If the Redis master fails meanwhile, its failover can wait for the end of this run. The site's own Redis clients are disconnected, and need the new password.":
+    '없음. Sentinel과 웹 서비스가 컨트롤러 한 대씩 재시작됩니다. 그동안 Redis 마스터에 장애가 나면 페일오버가 이 실행이 끝날 때까지 늦어질 수 있습니다. 사이트 자체 Redis 클라이언트는 연결이 끊기며 새 비밀번호가 필요합니다.',
   'Redis: give the sentinels and the clients the new password': 'Redis: Sentinel과 클라이언트에 새 비밀번호 적용',
   "Nothing. The site's own monitoring needs the new password if it uses hpcha_monitor.":
     '없음. 사이트 자체 모니터링이 hpcha_monitor를 사용한다면 새 비밀번호가 필요합니다.',
