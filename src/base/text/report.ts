@@ -4,7 +4,7 @@ import {defineTexts} from '../core/message-catalogue.ts';
 
 export const reportText = defineTexts({
   title: {en: 'Cluster report: {cluster}', ko: '클러스터 보고서: {cluster}'},
-  period: {en: '{from} to {to}', ko: '{from} ~ {to}'},
+  period: {en: '{from} to {to} ({zone})', ko: '{from} ~ {to} ({zone})'},
   selection: {en: 'Usage of {selection}', ko: '{selection}의 사용량'},
   incomplete: {en: 'Incomplete: {what}', ko: '일부 누락: {what}'},
   none: {en: 'None in this period.', ko: '이 기간에는 없습니다.'},

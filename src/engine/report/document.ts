@@ -2,7 +2,7 @@
 
 import {type Incident, incidentEndTime, isPlannedIncident} from '../../base/core/incident.ts';
 import {type Language, translate} from '../../base/core/message.ts';
-import {formatDateTime} from '../../base/core/quantity.ts';
+import {formatClock, formatDateTime} from '../../base/core/quantity.ts';
 import type {Instant} from '../../base/core/reading.ts';
 import {uiText} from '../../base/text/console.ts';
 import {incidentText} from '../../base/text/incidents.ts';
@@ -14,7 +14,9 @@ import type {NamedFigures, UsageFigures} from './usage.ts';
 
 export function documentOf(report: Report, language: Language): ReportDocument {
   const shorten = (time: string): string => time.slice(0, 16).replace('T', ' ');
-  const period = reportText(language, 'period', {from: shorten(report.from), to: shorten(report.to)});
+  const offset = report.zoneOffsetMinutes;
+  const zone = `UTC${offset < 0 ? '-' : '+'}${formatClock(0, Math.abs(offset)).slice(0, 5)}`;
+  const period = reportText(language, 'period', {from: shorten(report.from), to: shorten(report.to), zone});
   const {cluster, selection} = report;
   return {
     language,
