@@ -35,9 +35,9 @@ const plugins = {
 
 /** The settings that depend on what was read from the hosts and from the site's files. */
 export function derivedOptions(snapshot: Snapshot, config: ClusterConfig): Options {
-  // With the scripts in accounting, the portal can use a job as a template long after it has finished.
+  // With the scripts in accounting, the portal can show a job's script and run it again long after it has finished.
   const storesScripts =
-    config.web.apps !== undefined &&
+    controllersWith(config, 'web').length > 0 &&
     accountingHosts(config).length > 0 &&
     allHostsSupport(snapshot, jobHosts(snapshot, config), 'keepsJobScripts');
   return {
