@@ -102,7 +102,7 @@ const stages: Readonly<Record<string, (nodes: number, controllers: number, jobs:
   },
   'job list': (_nodes, _controllers, jobs) => {
     const row = (id: number) =>
-      `${id}|${id}|kim|physics|normal|normal|PENDING|Priority|1|4|8G||1:00:00|0:00|${1_790_000_000 - (id >> 4)}|N/A|N/A|0|/mnt/glusterfs/kim|slurm-%j.out||(null)|run|\n`;
+      `${id}|${id}|kim|physics|normal|normal|PENDING|Priority|1|4|8G||1:00:00|0:00|${1_790_000_000 - (id >> 4)}|N/A|N/A|0|/mnt/glusterfs/kim|slurm-%j.out||(null)|run|cpu=4,mem=8G|(null)|\n`;
     const text = Array.from({length: jobs}, (_, index) => row(index + 1)).join('');
     const filter = {phase: 'waiting', user: null, partition: null, name: null, days: 1, offset: 0, limit: 50} as const;
     const active = () => readQueue(printing(text, '|'), {});

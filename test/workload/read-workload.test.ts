@@ -93,6 +93,7 @@ describe("a job's details", () => {
       memoryBytes: 1.5 * 2 ** 30,
       requestedMemoryBytes: 8 * 2 ** 30,
       gpus: 2,
+      gpuPercent: null,
     });
   });
 

@@ -108,12 +108,28 @@ export function jobToControl({job, part, step}: SlurmJobId): string | null {
 }
 
 /** Lists the tasks of the ranges, up to a limit. */
-function expandTasks(ranges: readonly TaskRange[], limit = Number.POSITIVE_INFINITY): readonly number[] {
+export function expandTasks(ranges: readonly TaskRange[], limit = Number.POSITIVE_INFINITY): readonly number[] {
   const tasks: number[] = [];
   for (const {first, last, step} of ranges) {
     for (let task = first; task <= last && tasks.length < limit; task += step) tasks.push(task);
   }
   return tasks;
+}
+
+/** Lists the tasks of a text such as `1,3-5`. */
+export function tasksIn(list: string): readonly number[] {
+  return expandTasks(list.split(',').flatMap((entry) => parseRange(entry) ?? []));
+}
+
+/** The inverse of `tasksIn`, for tasks in any order. */
+export function compressTasks(tasks: readonly number[]): string {
+  const ranges: {first: number; last: number; step: 1}[] = [];
+  for (const task of tasks.toSorted((a, b) => a - b)) {
+    const previous = ranges.at(-1);
+    if (previous?.last === task - 1) previous.last = task;
+    else ranges.push({first: task, last: task, step: 1});
+  }
+  return plainTasks(ranges);
 }
 
 /** Numbers and ranges without a step, such as `1,3-5`. */

@@ -57,6 +57,8 @@ export type JobUsage = {
   readonly memoryBytes: number | null;
   readonly requestedMemoryBytes: number | null;
   readonly gpus: number;
+  /** The utilisation of the busiest step, summed over its GPUs. Slurm samples it since 23.02. */
+  readonly gpuPercent: number | null;
 };
 
 export const jobFiles = ['stdout', 'stderr', 'script'] as const;

@@ -7,7 +7,7 @@ import type {HostName} from '../../base/core/service.ts';
 import {readJobUsage} from '../../base/core/slurm/job-usage.ts';
 import {findJob, readScript} from '../../base/core/slurm/jobs.ts';
 import {expandHostlist} from '../../base/core/slurm-hostlist.ts';
-import {jobToQuery, parseJobId, type SlurmJobId} from '../../base/core/slurm-job.ts';
+import {parseJobId, type SlurmJobId} from '../../base/core/slurm-job.ts';
 import type {JobDetail, JobFile, JobUsage, Part} from '../../base/core/workload.ts';
 import {t} from '../../base/text/phrases.ts';
 import {hostNamed} from '../config/hosts.ts';
@@ -23,7 +23,10 @@ const unread = (why: Text): Part<never> => ({isRead: false, why});
 
 /** Rejects with `usage` if Slurm does not know the job. */
 export async function readJobDetail(slurm: SlurmClient, id: string): Promise<JobDetail> {
-  const job = await findJob(slurm, requireJobId(id), slurm.source.config.slurm.accounting);
+  const job = await findJob(slurm, requireJobId(id), {
+    hasAccounting: slurm.source.config.slurm.accounting,
+    needsOutputs: true,
+  });
   if (job === null) throw new HpchaError({code: 'usage', where: 'jobs', what: t('Slurm knows no job {id}', {id})});
   const partOf = <T>(read: Promise<Part<T>>): Promise<Part<T>> =>
     read.catch((thrown: unknown) => unread(toHpchaError(thrown, slurm.host).text));
@@ -46,8 +49,8 @@ function requireJobId(id: string): SlurmJobId {
 async function readUsage(slurm: SlurmClient, job: Job): Promise<Part<JobUsage>> {
   if (job.phase === 'waiting') return unread(t('the job has not started'));
   const hasAccounting = slurm.source.config.slurm.accounting;
-  const options = {hasAccounting, isRunning: job.phase === 'running', timeoutMs: partTimeoutMs};
-  return {isRead: true, ...(await readJobUsage(slurm, jobToQuery(requireJobId(job.id)), options))};
+  const options = {hasAccounting, timeoutMs: partTimeoutMs};
+  return {isRead: true, ...(await readJobUsage(slurm, job, options))};
 }
 
 async function readScriptStart(slurm: SlurmClient, job: Job): Promise<Part<JobFile>> {

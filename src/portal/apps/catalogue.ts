@@ -4,7 +4,6 @@
 import {hash} from 'node:crypto';
 import {join} from 'node:path';
 import {programText} from '../../assets.ts';
-import {readScript} from '../../base/core/slurm/jobs.ts';
 import {includesRole} from '../../base/core/web/accounts.ts';
 import {offersPages} from '../../base/core/web/app-isolation.ts';
 import {appDirectories} from '../../base/core/web/apps.ts';
@@ -15,9 +14,8 @@ import {cleanText} from '../../engine/transport/output.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {getent} from '../getent.ts';
 import type {AsRequestOf} from '../helpers/user/protocol.ts';
-import {queryOwnJob} from '../jobs/query-jobs.ts';
-import {runnerOf} from '../jobs/run-slurm.ts';
-import {isShellScript, scriptOf, slurmOptionsOf} from './form.ts';
+import {queryDraft, queryOwnJob} from '../jobs/query-jobs.ts';
+import {checkFields, isShellScript, scriptOf, slurmOptionsOf} from './form.ts';
 import {maxAppBytes, readTemplates, type SkippedFile, tooLarge} from './read-templates.ts';
 import type {AppUser} from './requests.ts';
 import {disguiseFault, shapeFault} from './template-rules.ts';
@@ -106,6 +104,7 @@ export function ownGroups(): Promise<ReadonlyMap<number, string>> {
 export async function saveTemplate(user: AppUser, {id, template, group}: AsRequestOf<'template-save'>): Promise<null> {
   const fault = shapeFault(template) ?? disguiseFault(template);
   if (fault !== undefined) throw new WebRefusal('input-invalid', fault);
+  checkFields(template);
   const blank = Object.fromEntries(Object.keys(template.fields).map((name) => [name, '']));
   slurmOptionsOf(template, blank);
   if (isShellScript(scriptOf(template, blank))) {
@@ -123,22 +122,12 @@ export async function saveTemplate(user: AppUser, {id, template, group}: AsReque
   return null;
 }
 
-/**
- * Creates a template from a job. slurmctld keeps the script until MinJobAge, and accounting keeps it only if configured
- * to. Throws `script-gone` or `job-foreign`.
- */
-export async function templateOfJob({run}: AppUser, id: string): Promise<Pick<App, 'title' | 'slurm' | 'script'>> {
+/** Creates a template that submits the same request as a job. Throws `script-gone` or `job-foreign`. */
+export async function templateOfJob(
+  {run, home}: AppUser,
+  id: string,
+): Promise<Pick<App, 'title' | 'slurm' | 'script'>> {
   const job = await queryOwnJob(run, id);
-  const script = await readScript(runnerOf(run), job);
-  if (script === null) throw new WebRefusal('script-gone', {id});
-  const slurm = {
-    partition: job.partition,
-    nodes: job.nodes,
-    timeLimit: job.timeLimitSeconds && Math.ceil(job.timeLimitSeconds / 60),
-  };
-  return {
-    title: job.name,
-    script,
-    slurm: Object.fromEntries(Object.entries(slurm).flatMap(([key, value]) => (value ? [[key, value]] : []))),
-  };
+  const {fields, script} = await queryDraft(run, job, home);
+  return {title: job.name, script, slurm: fields};
 }

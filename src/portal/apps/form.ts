@@ -1,6 +1,7 @@
 // Turns an app and its submitted form into validated values, sbatch options and a script. All functions are pure.
 
 import * as z from 'zod';
+import {optionsOfFields} from '../../base/core/slurm/submit-form.ts';
 import {optionsWithValues, placeholdersIn, scriptWithValues, type Values} from '../../base/core/web/app-script.ts';
 import {expects} from '../../base/text/web/field-rules.ts';
 import type {App, AppField} from '../../engine/config/app-schema.ts';
@@ -36,17 +37,25 @@ export function valuesOf({fields}: App, typed: Values): Values {
   );
 }
 
+/** Throws `input-invalid` for a field that cannot be filled in, or that refuses its own default. */
+export function checkFields({fields}: Pick<App, 'fields'>): void {
+  for (const [name, field] of Object.entries(fields)) {
+    const {min, max, default: initial = ''} = field;
+    if (min !== undefined && max !== undefined && min > max)
+      throw new WebRefusal('input-invalid', {field: `fields.${name}.min`, rule: 'most', limit: max});
+    const {error} = schemaOf(field).safeParse(String(initial), {reportInput: true});
+    if (initial !== '' && error !== undefined) throw faultAt(error, `fields.${name}.default`);
+  }
+}
+
 function faultAt({issues}: z.ZodError, name: string): WebRefusal {
   return inputFault({issues: issues.map((issue) => ({...issue, path: [name]}))});
 }
 
 /** Throws `input-invalid`, naming the form field if one caused the error. */
 export function slurmOptionsOf({slurm}: Pick<App, 'slurm'>, values: Values): SubmitOptions {
-  const filled = optionsWithValues(slurm, values).map(([key, value]) => [
-    key,
-    ['tasks', 'cpusPerTask', 'gpus'].includes(key) ? Number(value) : value,
-  ]);
-  const {data, error} = submitOptionsSchema.safeParse(Object.fromEntries(filled), {reportInput: true});
+  const filled = optionsOfFields(Object.fromEntries(optionsWithValues(slurm, values)));
+  const {data, error} = submitOptionsSchema.safeParse(filled, {reportInput: true});
   if (error === undefined) return data;
   const key = String(error.issues[0]?.path[0] ?? 'slurm');
   throw faultAt(error, placeholdersIn(slurm[key]).find((name) => name in values) ?? key);

@@ -4,6 +4,7 @@ import {access, constants, readdir, readFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import {withKorean} from '../../base/core/json.ts';
 import type {HostName} from '../../base/core/service.ts';
+import {type SbatchOptions, scriptOptions} from '../../base/core/slurm/parse-sbatch.ts';
 import {readPartitions} from '../../base/core/slurm/partitions.ts';
 import {compressHostlist, expandHostlist} from '../../base/core/slurm-hostlist.ts';
 import type {Values} from '../../base/core/web/app-script.ts';
@@ -123,8 +124,9 @@ async function launch(user: AppUser, requested: AsRequestOf<'app-launch'>): Prom
   };
   if (session !== undefined && app.on === 'controller')
     return requested.dryRun ? {} : startSession(user, session, script, null);
-  const options = {name: titleOf(app), ...slurmOptionsOf(app, values)};
-  const where = await placementArgs(user, app, values, requested.partition ?? options.partition);
+  const own = scriptOptions(script).options;
+  const options = {...(!own.has('job-name') && {name: titleOf(app)}), ...slurmOptionsOf(app, values)};
+  const where = await placementArgs(user, app, values, own, requested.partition ?? options.partition);
   const argsWith = (more: SubmitOptions) => [...submitArgs({...options, ...more}, script, user.home), ...where];
   // A real sbatch would accept a job that can never run, such as one above its partition's time limit.
   const trial = await runSlurm(user.run, 'sbatch', ['--test-only', ...argsWith({})], {stdin: Buffer.from(script)});
@@ -140,19 +142,22 @@ async function placementArgs(
   user: AppUser,
   app: App,
   values: Values,
-  wanted: string | undefined,
+  own: SbatchOptions,
+  chosen: string | undefined,
 ): Promise<readonly string[]> {
+  const wanted = chosen ?? own.get('partition') ?? undefined;
   const all = placementsOf(app, values, await readNodeInventory(user)).filter(
     ({partition}) => wanted?.split(',').includes(partition) ?? true,
   );
   const unfit = [...new Set(all.flatMap((each) => each.unfit))];
   const fit = all.find(({lacks}) => lacks.length === 0);
   if (fit === undefined && all[0] !== undefined) throw new WebRefusal('app-lacks', {lacks: all[0].lacks.join(', ')});
-  // If the default partition is suitable, the script's own #SBATCH line decides.
   const partition = wanted ?? (fit === all[0] ? undefined : fit?.partition);
   return [
     ...(partition === undefined ? [] : [`--partition=${partition}`]),
-    ...(unfit.length === 0 ? [] : [`--exclude=${compressHostlist(unfit)}`]),
+    ...(unfit.length === 0
+      ? []
+      : [`--exclude=${[own.get('exclude') ?? [], compressHostlist(unfit)].flat().join(',')}`]),
   ];
 }
 

@@ -8,6 +8,7 @@ import {WebRefusal} from '../app/web-refusal.ts';
 import type {AsHelper} from '../helpers/user/as-client.ts';
 import {maxRequestLineBytes} from '../helpers/user/protocol.ts';
 import {jobIdSchema} from '../jobs/job.ts';
+import {submitOnce} from '../jobs/submit-once.ts';
 import {type AppRequest, extensionSchema, launchSchema, randomIdSchema, templateSchema} from './requests.ts';
 
 export async function addAppRoutes(app: WebApp, context: WebContext, ask: AsHelper): Promise<void> {
@@ -31,7 +32,10 @@ export async function addAppRoutes(app: WebApp, context: WebContext, ask: AsHelp
   app.post(
     '/apps/:id',
     about('Start an app or a template', {params: z.object({id: appNameSchema}), body: launchSchema}),
-    (request) => pass(request, {kind: 'app-launch', ...request.params, ...request.body}),
+    (request) => {
+      const question = {kind: 'app-launch', ...request.params, ...request.body} as const;
+      return submitOnce(context, request, question, () => pass(request, question));
+    },
   );
   app.put('/templates/:id', about('Save a template', {params, body: templateSchema}), (request) =>
     pass(request, {kind: 'template-save', ...request.params, ...request.body}),

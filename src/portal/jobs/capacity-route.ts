@@ -29,6 +29,7 @@ export function addCapacityRoute(app: WebApp, context: WebContext, ask: AsHelper
       schema: {
         summary: 'Free CPUs and GPUs, and the expected wait, in each partition that you may use',
         tags: ['jobs'],
+        querystring: z.object({fresh: z.stringbool().default(false)}),
         response: {200: z.array(capacitySchema)},
       },
     },
@@ -38,8 +39,8 @@ export function addCapacityRoute(app: WebApp, context: WebContext, ask: AsHelper
       const askHelper = () => ask.client.ask(ask.change(request), {kind: 'partitions'}, z.array(partitionSchema));
       const [visible, nodes, schedules] = await Promise.all([
         unix === null ? queue.partitions() : ownPartitions(unix, askHelper),
-        queue.nodes(),
-        queue.hidesJobs().then((isHidden) => (isHidden ? null : queue.schedules())),
+        queue.nodes(request.query.fresh),
+        queue.hidesJobs().then((isHidden) => (isHidden ? null : queue.schedules(request.query.fresh))),
       ]);
       const nowSeconds = Date.now() / 1000;
       return visible.map(({name, isDefault, up}) => {

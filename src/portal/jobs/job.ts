@@ -3,6 +3,7 @@
 
 import * as z from 'zod';
 import {jobPhases} from '../../base/core/job.ts';
+import {requestedSeconds} from '../../base/core/slurm/values.ts';
 import {slurmNamePattern} from '../../base/core/slurm-conf.ts';
 import {parseJobId} from '../../base/core/slurm-job.ts';
 import {toSlurmMemory, toSlurmTime} from '../../base/core/slurm-units.ts';
@@ -34,7 +35,11 @@ export const jobFilterSchema = z.strictObject({
   /** Null selects all users, which requires the operator role. */
   user: z.string().regex(unixNamePattern).nullable(),
   partition: word.nullable(),
-  /** A case-insensitive substring of the name. */
+  /** Lists an array as one job. */
+  groupArrays: z.boolean().optional(),
+  /** Selects the jobs that failed, and the arrays with a failed task. */
+  onlyFailed: z.boolean().optional(),
+  /** A case-insensitive substring of the name, or an ID. */
   name: z.string().max(256).nullable(),
   /** The maximum age of finished jobs, in days. */
   days: z.int().min(1).max(maxDays),
@@ -74,7 +79,7 @@ export const submitOptionsSchema = z.strictObject({
     .optional(),
   array: z
     .string()
-    .regex(/^[\d,:%-]{1,256}$/, expects('array'))
+    .regex(/^[\d,:%-]{1,50000}$/, expects('array'))
     .optional(),
   dependency: z
     .string()
@@ -106,7 +111,13 @@ export const submitOptionsSchema = z.strictObject({
   error: absolutePath.optional(),
 });
 /** Slurm allows an owner to shorten the time limit and to move a pending job. */
-export const limitSchema = submitOptionsSchema.pick({timeLimit: true, partition: true});
+export const limitSchema = submitOptionsSchema.pick({partition: true}).extend({
+  /** Zero means no limit to sbatch, but to scontrol it means a limit that has expired. */
+  timeLimit: submitOptionsSchema.shape.timeLimit.refine(
+    (limit) => limit === undefined || requestedSeconds(limit) !== 0,
+    expects('above-zero'),
+  ),
+});
 export type SubmitOptions = z.output<typeof submitOptionsSchema>;
 
 /** The default limit of slurmctld (max_script_size in slurm.conf). */

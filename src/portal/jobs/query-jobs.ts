@@ -1,15 +1,18 @@
 // Queries Slurm for jobs as the current process user, and merges the results of slurmctld and the accounting.
 
 import type {Job} from '../../base/core/job.ts';
-import {readEndedJobs} from '../../base/core/slurm/accounting.ts';
-import {findJob, newestFirst} from '../../base/core/slurm/jobs.ts';
+import {readEndedJobs, readSubmitLine} from '../../base/core/slurm/accounting.ts';
+import {arrayIdOf, summarizeArray} from '../../base/core/slurm/arrays.ts';
+import {isFailure} from '../../base/core/slurm/failure-cause.ts';
+import {type FindOptions, findJob, newestFirst, readScript, recordedId} from '../../base/core/slurm/jobs.ts';
 import {type QueuedJobs, type QueueQuery, readQueue} from '../../base/core/slurm/queue.ts';
 import {queryRows} from '../../base/core/slurm/rows.ts';
-import {parseJobId} from '../../base/core/slurm-job.ts';
+import {belongsTo, parseJobId} from '../../base/core/slurm-job.ts';
 import {type Usage, usageByUser} from '../../base/core/slurm-usage.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import type {ActiveAndEnded, CachedEnded, EndedJobs} from './ended-jobs-cache.ts';
 import type {JobFilter} from './job.ts';
+import {draftOf, type JobDraft} from './job-draft.ts';
 import {runnerOf, type SlurmRun} from './run-slurm.ts';
 
 export function queryActiveJobs(run: SlurmRun, only: QueueQuery): Promise<QueuedJobs> {
@@ -69,20 +72,51 @@ export async function listJobs(filter: JobFilter, given: ListDeps): Promise<JobP
     isCut = seen.isCut;
     return seen.jobs;
   };
-  const wantsEnded = filter.phase === null || filter.phase === 'ended';
+  const onlyActive = filter.phase === null || filter.phase === 'ended' ? null : await listed();
+  // The counts of an active array include its finished tasks.
+  const hasArray = filter.groupArrays === true && onlyActive?.some(({taskList}) => taskList !== null) === true;
   const none: EndedJobs = {jobs: [], days: filter.days};
-  const [queued, ended] = wantsEnded ? await queryActiveAndEnded(run, filter, kept, listed) : [await listed(), none];
+  const [queued, ended] =
+    onlyActive === null || hasArray
+      ? await queryActiveAndEnded(run, filter, kept, async () => onlyActive ?? listed())
+      : [onlyActive, none];
   const active = withoutCancelledArrays(queued, ended?.jobs ?? []);
   const onlyEnded = new Set(ended?.jobs.map((job) => job.id));
   for (const job of active) onlyEnded.delete(job.id);
   const others = (ended?.jobs ?? []).filter((job) => onlyEnded.has(job.id));
-  const all = newestFirst([...active, ...others].filter((job) => matchesFilter(job, filter)));
+  const rows = [...others, ...active];
+  const jobs = filter.groupArrays === true ? await withWholeArrays(run, rows, ended?.days ?? null) : rows;
+  const all = newestFirst(jobs.filter((job) => matchesFilter(job, filter)));
   return {
     jobs: all.slice(filter.offset, filter.offset + filter.limit),
     total: all.length,
     missing: ended === null ? 'accounting' : isCut ? 'queue' : null,
     days: ended?.days ?? filter.days,
   };
+}
+
+/** A command line can hold the IDs of this many arrays. */
+const maxArraysPerQuery = 5000;
+
+/**
+ * Replaces the tasks of each array with one job. The rows have the finished tasks of the last `days` days, so the
+ * accounting is asked for the arrays that are older. `days` is null if it is unreachable.
+ */
+async function withWholeArrays(run: SlurmRun, rows: readonly Job[], days: number | null): Promise<readonly Job[]> {
+  const arrays = Map.groupBy(rows, arrayIdOf);
+  const since = new Date(Date.now() - (days ?? 0) * 86_400_000).toISOString();
+  const isOlder = ({submittedAt}: Job): boolean => days === null || (submittedAt ?? '') < since;
+  const older = new Set([...arrays].flatMap(([id, tasks]) => (id !== null && tasks.some(isOlder) ? [id] : [])));
+  const earlier =
+    days !== null && older.size > 0 && older.size <= maxArraysPerQuery
+      ? await readEndedJobs(runnerOf(run), {job: [...older].join(',')}).catch(onlyIfAccounting)
+      : null;
+  const earlierTasks = Map.groupBy(earlier ?? [], arrayIdOf);
+  return [...arrays].flatMap(([id, tasks]) =>
+    id === null
+      ? tasks.filter((job) => !arrays.has(job.id))
+      : (summarizeArray([...(earlierTasks.get(id) ?? []), ...tasks], older.has(id) && earlier === null) ?? []),
+  );
 }
 
 /** squeue names the cancelled pending tasks of an array `7`, and sacct names them `7_[1-20]`. The latter says more. */
@@ -115,20 +149,39 @@ function onlyIfAccounting(thrown: unknown): null {
 
 function matchesFilter(job: Job, filter: JobFilter): boolean {
   if (filter.phase !== null && job.phase !== filter.phase) return false;
-  return filter.name === null || job.name.toLowerCase().includes(filter.name.toLowerCase());
+  const states = job.array?.outcomes ?? [job];
+  if (filter.onlyFailed === true && !states.some(({state}) => isFailure(state))) return false;
+  if (filter.name === null || job.name.toLowerCase().includes(filter.name.toLowerCase())) return true;
+  const [row, wanted] = [parseJobId(job.id), parseJobId(filter.name.trim())];
+  return row !== null && wanted !== null && belongsTo(row, wanted);
 }
 
 /** Finds a job by any form of its ID, or throws `job-unknown`. */
-export async function queryJob(run: SlurmRun, id: string): Promise<Job> {
+export async function queryJob(run: SlurmRun, id: string, options?: FindOptions): Promise<Job> {
   const requested = parseJobId(id);
-  const found = requested && (await findJob(runnerOf(run), requested));
+  const found = requested && (await findJob(runnerOf(run), requested, options));
   if (found === null) throw new WebRefusal('job-unknown', {id});
   return found;
 }
 
 /** Like `queryJob`, but throws `job-foreign` for another account's job. */
-export async function queryOwnJob(run: SlurmRun, id: string): Promise<Job> {
-  const job = await queryJob(run, id);
+export async function queryOwnJob(run: SlurmRun, id: string, options?: FindOptions): Promise<Job> {
+  const job = await queryJob(run, id, options);
   if (job.user !== run.account.name) throw new WebRefusal('job-foreign', {id});
   return job;
+}
+
+/** Throws `script-gone`. */
+export async function queryScript(run: SlurmRun, job: Job): Promise<string> {
+  const script = await readScript(runnerOf(run), job);
+  if (script === null) throw new WebRefusal('script-gone', {id: job.id});
+  return script;
+}
+
+/** Throws `script-gone`, or `no-failed-tasks` if only those are wanted and the list of them may be incomplete or empty. */
+export async function queryDraft(run: SlurmRun, job: Job, home: string, onlyFailed = false): Promise<JobDraft> {
+  const [script, line] = await Promise.all([queryScript(run, job), readSubmitLine(runnerOf(run), recordedId(job))]);
+  const hasFailedTasks = job.array?.isPartial === false && job.array.outcomes.some(({state}) => isFailure(state));
+  if (onlyFailed && !hasFailedTasks) throw new WebRefusal('no-failed-tasks', {id: job.id});
+  return draftOf({job, line, script, home}, onlyFailed);
 }

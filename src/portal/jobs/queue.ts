@@ -4,11 +4,9 @@ import {userInfo} from 'node:os';
 import type {Job} from '../../base/core/job.ts';
 import {readNodes} from '../../base/core/slurm/nodes.ts';
 import {readPartitions} from '../../base/core/slurm/partitions.ts';
-import {pickJob} from '../../base/core/slurm/pick-job.ts';
 import type {QueuedJobs} from '../../base/core/slurm/queue.ts';
 import type {SlurmRunner} from '../../base/core/slurm/runner.ts';
 import {readSetting} from '../../base/core/slurm/settings.ts';
-import {parseJobId} from '../../base/core/slurm-job.ts';
 import type {Usage} from '../../base/core/slurm-usage.ts';
 import type {SlurmNode} from '../../base/core/workload.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
@@ -92,9 +90,7 @@ export class Queue {
 
   /** Rejects like `list`, and with `job-unknown`. */
   async job(id: string, fresh: boolean): Promise<Job> {
-    const requested = parseJobId(id);
-    if (requested === null || this.#areMany()) return queryJob(this.#run(), id);
-    return pickJob((await this.#activeOf(null, fresh)).jobs, requested) ?? queryJob(this.#run(), id);
+    return queryJob(this.#run(), id, this.#areMany() ? {} : {queue: (await this.#activeOf(null, fresh)).jobs});
   }
 
   /** If `user` is null, only the cluster is counted. */
@@ -116,8 +112,8 @@ export class Queue {
   }
 
   /** This is incomplete if Slurm hides jobs. */
-  schedules(): Promise<ReadonlyMap<string, Schedule>> {
-    return this.#schedules.ask();
+  schedules(fresh: boolean): Promise<ReadonlyMap<string, Schedule>> {
+    return this.#schedules.ask(fresh ? this.#options.now() : this.#changedAt);
   }
 
   #run(): SlurmRun {

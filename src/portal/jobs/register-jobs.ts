@@ -17,6 +17,8 @@ import {callerOf} from '../session/gate.ts';
 import {addCapacityRoute} from './capacity-route.ts';
 import {jobIdSchema, limitSchema, maxDays, maxScriptBytes} from './job.ts';
 import {statisticsSchema} from './job-statistics.ts';
+import {addNodeRoutes} from './node-routes.ts';
+import {addOwnJobRoutes} from './own-job-routes.ts';
 import {partitionSchema} from './partitions.ts';
 import {Queue} from './queue.ts';
 import {addSubmitRoute} from './submit-route.ts';
@@ -40,6 +42,8 @@ export function makeRegisterJobs(socketPath: string): RegisterService {
     addReportRoute(app, context, sources.ask);
     addSubmitRoute(app, context, sources.ask);
     addJobRoutes(app, context, sources);
+    addOwnJobRoutes(app, context, sources.ask);
+    addNodeRoutes(app, context, queue);
     await addAppRoutes(app, context, sources.ask);
   };
 }
@@ -56,6 +60,8 @@ const listQuery = z.object({
     .regex(/^[A-Za-z0-9_][A-Za-z0-9_.@+-]{0,63}$/)
     .optional(),
   name: z.string().min(1).max(256).optional(),
+  groupArrays: z.stringbool().default(false),
+  onlyFailed: z.stringbool().default(false),
   days: z.coerce.number().int().min(1).max(maxDays).default(7),
   offset: z.coerce.number().int().min(0).max(10_000_000).default(0),
   limit: z.coerce.number().int().min(1).max(500).default(50),
@@ -67,8 +73,6 @@ const pageSchema = z.object({
   missing: z.enum(['accounting', 'queue']).nullable(),
   days: z.number(),
 });
-
-const nodeStateSchema = z.object({name: z.string(), state: z.string(), reason: z.string().nullable()});
 
 /** Bypasses the cache, for clients that reload because something has changed. */
 const fresh = z.stringbool().default(false);
@@ -108,14 +112,6 @@ function addListRoutes(app: WebApp, context: WebContext, {ask, queue}: Sources):
     async () => ((await queue.hidesJobs()) ? null : queue.usage()),
   );
   app.get(
-    '/nodes',
-    {
-      onRequest: context.gate.requireRole('operator'),
-      schema: {summary: 'The state of each compute node', tags: ['jobs'], response: {200: z.array(nodeStateSchema)}},
-    },
-    async () => [...(await queue.nodes(true))],
-  );
-  app.get(
     '/partitions',
     {
       onRequest,
@@ -150,30 +146,6 @@ function requestedUser(request: FastifyRequest, user: string): string | null {
 }
 
 const params = z.object({id: jobIdSchema});
-
-const outputQuery = z.object({
-  stream: z.enum(['stdout', 'stderr']).default('stdout'),
-  /** The maximum number of bytes to return. */
-  bytes: z.coerce
-    .number()
-    .int()
-    .min(1)
-    .max(1024 * 1024)
-    .default(64 * 1024),
-  /** The offset to continue from (`to` of the previous response). The default is the end of the output. */
-  from: z.coerce.number().int().min(0).optional(),
-  /** Keeps carriage returns and other cursor movements, for clients that render the text like a terminal. */
-  motions: z.stringbool().default(false),
-});
-
-const outputSchema = z.object({
-  path: z.string(),
-  text: z.string(),
-  from: z.number(),
-  to: z.number(),
-  size: z.number(),
-  state: z.string(),
-});
 
 function addJobRoutes(app: WebApp, context: WebContext, {ask, queue}: Sources): void {
   const onRequest = context.gate.requireUnixAccount;
@@ -216,22 +188,4 @@ function addJobRoutes(app: WebApp, context: WebContext, {ask, queue}: Sources): 
       async (request) => ask.client.ask(ask.change(request), {kind, id: request.params.id}, jobSchema),
     );
   }
-  app.get(
-    '/:id/output',
-    {
-      onRequest,
-      schema: {
-        summary: 'The end of a job’s output, or what follows a byte',
-        tags,
-        params,
-        querystring: outputQuery,
-        response: {200: outputSchema},
-      },
-    },
-    async (request, reply) => {
-      const {stream, bytes, from = null, motions} = request.query;
-      const requested = {kind: 'tail', id: request.params.id, stream, bytes, from, motions} as const;
-      return ask.client.ask(ask.read(request, reply), requested, outputSchema);
-    },
-  );
 }

@@ -8,6 +8,9 @@ export const jobRequests = [
   z.strictObject({kind: z.literal('submit'), options: submitOptionsSchema}),
   z.strictObject({kind: z.literal('jobs'), filter: jobFilterSchema}),
   z.strictObject({kind: z.literal('job'), id: jobIdSchema}),
+  z.strictObject({kind: z.literal('job-script'), id: jobIdSchema}),
+  z.strictObject({kind: z.literal('job-usage'), id: jobIdSchema}),
+  z.strictObject({kind: z.literal('job-draft'), id: jobIdSchema, onlyFailed: z.boolean()}),
   z.strictObject({kind: z.literal('cancel'), id: jobIdSchema}),
   z.strictObject({kind: z.literal('hold'), id: jobIdSchema}),
   z.strictObject({kind: z.literal('requeue'), id: jobIdSchema}),
@@ -34,4 +37,11 @@ export const jobRequests = [
 export type JobRequest = z.output<(typeof jobRequests)[number]>;
 
 /** The requests that change nothing and return no content of a file or a script. */
-export const quietJobKinds: readonly JobRequest['kind'][] = ['jobs', 'job', 'stats', 'partitions', 'report'];
+export const quietJobKinds: readonly JobRequest['kind'][] = [
+  'jobs',
+  'job',
+  'job-usage',
+  'stats',
+  'partitions',
+  'report',
+];

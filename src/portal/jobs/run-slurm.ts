@@ -82,7 +82,7 @@ export function environmentOf(run: SlurmRun, command: SlurmCommand, allTasks: bo
 }
 
 const unresponsive =
-  /unable to contact slurm|connection refused|socket timed out|connect failure|communication|zero bytes|munge/i;
+  /unable to contact slurm|connection refused|socket timed out|connect failure|communication|zero bytes|munge|talking to the database/i;
 
 /** Maps a failed command to a refusal, distinguishing an unresponsive Slurm from a rejected request. */
 export function slurmRefusal(output: {readonly code: number | null; readonly stderr: string}): WebRefusal {
@@ -91,15 +91,25 @@ export function slurmRefusal(output: {readonly code: number | null; readonly std
   return new WebRefusal(unresponsive.test(printed) ? 'slurm-down' : 'job-refused', {why});
 }
 
+/** sacct talks only to slurmdbd, so a failover of slurmctld is not what its user is waiting for. */
+function namingDaemon<T>(program: SlurmProgram, thrown: T): T | WebRefusal {
+  const isAccounting = program === 'sacct' && thrown instanceof WebRefusal && thrown.refusal === 'slurm-down';
+  return isAccounting ? new WebRefusal('accounting-down', thrown.params, {cause: thrown}) : thrown;
+}
+
 export function runnerOf(run: SlurmRun): SlurmRunner {
   return {
     installation: run.bin,
     async attempt(program, args, {mayTruncate: mayBeCut = false, allTasks = false, onChunk} = {}) {
-      const {code, stdout, stderr, isCut} = await runSlurm(run, program, args, {mayBeCut, allTasks});
+      const {code, stdout, stderr, isCut} = await runSlurm(run, program, args, {mayBeCut, allTasks}).catch(
+        (thrown: unknown) => {
+          throw namingDaemon(program, thrown);
+        },
+      );
       onChunk?.(Buffer.from(stdout));
       return {exitCode: code, stdout, stderr, truncated: isCut};
     },
-    failure: (_, {exitCode, stderr}) => slurmRefusal({code: exitCode, stderr}),
+    failure: (program, {exitCode, stderr}) => namingDaemon(program, slurmRefusal({code: exitCode, stderr})),
     unreadable: (command) => new WebRefusal('slurm-unreadable', {command}),
   };
 }

@@ -1,5 +1,6 @@
 // Builds the sbatch arguments of a job that is submitted through the portal.
 
+import {resolve} from 'node:path';
 import {type SbatchOptions, scriptOptions} from '../../base/core/slurm/parse-sbatch.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {maxScriptBytes, type SubmitOptions} from './job.ts';
@@ -29,33 +30,36 @@ const words: readonly Word[] = [
 ];
 
 /**
- * Builds the sbatch arguments. The script is passed on stdin. The working directory defaults to the user's first root,
- * which exists on every controller. `--propagate=NONE` applies the nodes' resource limits instead of the helper unit's.
+ * Builds the sbatch arguments. The script is passed on stdin. An argument overrides an `#SBATCH` line, so each default
+ * of the portal yields to the script. `--propagate=NONE` applies the nodes' resource limits instead of the helper's.
  */
 export function submitArgs(options: SubmitOptions, script: string, defaultDir: string): readonly string[] {
   const given = words.flatMap(([key, option]) => {
     const value = options[key];
     return value === undefined ? [] : [`${option}=${value}`];
   });
-  const own = scriptOptions(script);
-  const error = options.error === undefined ? (own?.error ?? null) : null;
-  const output = options.output ?? (own === null ? null : (own.output ?? defaultOutput(options, own, defaultDir)));
+  const {options: own, isHeterogeneous} = scriptOptions(script);
+  const workDir = options.workDir ?? workDirOf(own, defaultDir);
+  const isArray = options.array !== undefined || own.has('array');
+  const defaultOutput = `${workDir.replace(/\/$/, '').replaceAll('%', '%%')}/slurm-${isArray ? '%A_%a' : '%j'}.out`;
+  const error = options.error === undefined && !isHeterogeneous ? (own.get('error') ?? null) : null;
+  const output = options.output ?? (isHeterogeneous ? null : (own.get('output') ?? defaultOutput));
   return [
     '--parsable',
-    '--propagate=NONE',
+    `--propagate=${own.has('propagate') ? (own.get('propagate') ?? 'ALL') : 'NONE'}`,
     ...given,
     ...(error === null ? [] : [`--error=${error}`]),
     ...(options.hold === true ? ['--hold'] : []),
     ...(options.exclusive === true ? ['--exclusive'] : []),
-    `--chdir=${options.workDir ?? defaultDir}`,
+    `--chdir=${workDir}`,
     // The output path is always passed explicitly, so that the accounting records it for finished jobs.
     ...(output === null ? [] : [`--output=${output}`]),
   ];
 }
 
-function defaultOutput(options: SubmitOptions, own: SbatchOptions, defaultDir: string): string {
-  const folder = (options.workDir ?? defaultDir).replace(/\/$/, '').replaceAll('%', '%%');
-  return `${folder}/${(options.array ?? own.array) === null ? 'slurm-%j.out' : 'slurm-%A_%a.out'}`;
+/** `defaultDir` is the user's first root, which exists on every controller. A relative --chdir starts there. */
+export function workDirOf(own: SbatchOptions, defaultDir: string): string {
+  return resolve(defaultDir, own.get('chdir') ?? '');
 }
 
 /** Throws `script-unfit` for a script that sbatch would reject with a less helpful message. */

@@ -7,6 +7,7 @@ import type {WebApp, WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import type {AsHelper} from '../helpers/user/as-client.ts';
 import {maxScriptBytes, type SubmitOptions, submitOptionsSchema} from './job.ts';
+import {submitOnce} from './submit-once.ts';
 
 const bodySchema = z.object({
   script: z.string().min(1).max(maxScriptBytes),
@@ -25,7 +26,7 @@ export function addSubmitRoute(app: WebApp, context: WebContext, ask: AsHelper):
       schema: {
         summary: 'Submit a job',
         description:
-          'JSON {script, options}, or multipart/form-data with a file `script` and, before it, a field `options` that holds the same options as JSON.',
+          'JSON {script, options}, or multipart/form-data with a file `script` and, before it, a field `options` that holds the same options as JSON. A repeated request with the same Idempotency-Key header returns the first job.',
         tags: ['jobs'],
         // The handler reads a multipart form itself, so the body is empty in that case.
         body: bodySchema.nullish(),
@@ -37,7 +38,8 @@ export function addSubmitRoute(app: WebApp, context: WebContext, ask: AsHelper):
       const sent = async function* (): AsyncGenerator<Buffer> {
         yield script;
       };
-      const {id} = await ask.client.send(ask.change(request), {kind: 'submit', options}, sent(), idSchema);
+      const submit = () => ask.client.send(ask.change(request), {kind: 'submit', options}, sent(), idSchema);
+      const {id} = idSchema.parse(await submitOnce(context, request, [script.toString(), options], submit));
       return reply.status(201).header('location', `${context.service.path}/${id}`).send({id});
     },
   );

@@ -221,7 +221,8 @@ describe.runIf(asRoot)('an order', () => {
   it('is for a waiting array as for any other job', async () => {
     const array = encodeURIComponent('16_[1-4%1]');
     expect(await ask('alice', 'GET', `/${array}`)).toMatchObject({status: 200, body: {id: '16_[1-4%1]'}});
-    for (const id of ['16', '16_3', '16_[2-3]']) {
+    expect((await ask('alice', 'GET', '/16')).body).toMatchObject({id: '16', array: {outcomes: [{tasks: '1-4'}]}});
+    for (const id of ['16_3', '16_[2-3]']) {
       expect(await ask('alice', 'GET', `/${encodeURIComponent(id)}`)).toMatchObject({body: {id: '16_[1-4%1]'}});
     }
     expect((await ask('alice', 'GET', '/16_5')).status).toBe(404);

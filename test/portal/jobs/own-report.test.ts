@@ -21,7 +21,7 @@ it('is refused as unreadable, and not as a bug, if sacct prints something else t
 
 it('is refused, and shows no zero usage, while slurmdbd is down', async () => {
   const sacct = 'echo "sacct: error: Connection refused" >&2; exit 1';
-  await expect(reportWith(sacct)).rejects.toMatchObject({refusal: 'slurm-down'});
+  await expect(reportWith(sacct)).rejects.toMatchObject({refusal: 'accounting-down'});
 });
 
 const start = Date.parse('2025-03-31T23:00:00') / 1000;

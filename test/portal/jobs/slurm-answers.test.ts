@@ -14,7 +14,7 @@ import {countJobs, statisticsOf} from '../../../src/portal/jobs/job-statistics.t
 import {checkScript, submitArgs, submittedId} from '../../../src/portal/jobs/sbatch-options.ts';
 import {printing, withRows} from '../../support/slurm-runner.ts';
 
-/** Recorded on a controller with Slurm 22.05.8; the mark was `~mark~` instead of a random one. */
+/** Recorded on a controller with Slurm 22.05.8; the mark was `~mark~` instead of a random one. The columns for TRES and dependencies are empty. */
 const recorded = (name: string): string =>
   readFileSync(path.join(import.meta.dirname, `../../fixtures/slurm-jobs/${name}.txt`), 'utf8');
 

@@ -1,10 +1,11 @@
 // Reads finished jobs from the accounting, with the columns that the installed sacct has.
 
 import type {Job} from '../job.ts';
+import {arrayFields} from './arrays.ts';
 import {outputsNamed, outputsOfLine} from './output-path.ts';
 import {queryRows, type Row} from './rows.ts';
 import type {SlurmRunner} from './runner.ts';
-import {exitOf, instantOf, numberOf, phaseOf, stateOf, textOrNull, timeLimitOf} from './values.ts';
+import {exitOf, instantOf, numberOf, phaseOf, resourcesOf, stateOf, textOrNull, timeLimitOf} from './values.ts';
 
 const columns = [
   'JobID',
@@ -28,6 +29,7 @@ const columns = [
   'SubmitLine',
   'Comment',
   'JobName',
+  'ReqTRES',
   'StdOut',
   'StdErr',
 ] as const;
@@ -36,6 +38,8 @@ type Column = (typeof columns)[number];
 
 /** What sacct lacks since 24.05, before it, and before 21.08 (sacct(1)). */
 const missingColumns: readonly (readonly Column[])[] = [[], ['StdOut', 'StdErr'], ['StdOut', 'StdErr', 'SubmitLine']];
+
+const unknownColumn = /invalid field requested/i;
 
 /** Each installation's index into `missingColumns`, remembered for the life of the process. */
 const generations = new Map<string, number>();
@@ -59,8 +63,9 @@ export async function readEndedJobs(slurm: SlurmRunner, only: EndedQuery): Promi
     ],
     columns: columns.filter((column) => !missingColumns[generation]?.includes(column)),
     map: jobOf,
+    allTasks: true,
     isEmptyIf(stderr) {
-      lacksColumn = generation + 1 < missingColumns.length && /invalid field requested/i.test(stderr);
+      lacksColumn = generation + 1 < missingColumns.length && unknownColumn.test(stderr);
       return lacksColumn;
     },
   });
@@ -69,12 +74,33 @@ export async function readEndedJobs(slurm: SlurmRunner, only: EndedQuery): Promi
   return readEndedJobs(slurm, only);
 }
 
+/** This is known once jobs have been read from the installation. */
+export function recordsOutputs({installation}: SlurmRunner): boolean {
+  return !generations.has(installation);
+}
+
+export function isAccountingOff(stderr: string): boolean {
+  return /accounting storage is disabled/i.test(stderr);
+}
+
+/** The sbatch command line of a job, without quotes. Null if the accounting does not have it. */
+export async function readSubmitLine(slurm: SlurmRunner, job: string): Promise<string | null> {
+  const {rows} = await queryRows(slurm, {
+    program: 'sacct',
+    args: ['--allocations', `--jobs=${job}`],
+    columns: ['SubmitLine'],
+    map: (row) => row.SubmitLine,
+    isEmptyIf: (stderr) => isAccountingOff(stderr) || unknownColumn.test(stderr),
+  });
+  return rows.find((line) => line !== '') ?? null;
+}
+
 type Optional = 'StdOut' | 'StdErr' | 'SubmitLine';
 
 function jobOf(row: Row<Exclude<Column, Optional>> & Partial<Row<Optional>>): Job {
   const state = stateOf(row.State);
   const workDir = textOrNull(row.WorkDir);
-  const id = row.JobID;
+  const {id, taskList} = arrayFields(row.JobID);
   const name = row.JobName;
   const nodeList = textOrNull(row.NodeList);
   const job = {id, rawId: row.JobIDRaw, name, user: row.User, workDir, nodeList};
@@ -83,6 +109,8 @@ function jobOf(row: Row<Exclude<Column, Optional>> & Partial<Row<Optional>>): Jo
   const outputs = stdout === null ? outputsOfLine(row.SubmitLine ?? '', job) : outputsNamed(stdout, stderr, job);
   return {
     id,
+    rawId: job.rawId,
+    taskList,
     name,
     user: row.User,
     account: textOrNull(row.Account),
@@ -91,9 +119,10 @@ function jobOf(row: Row<Exclude<Column, Optional>> & Partial<Row<Optional>>): Jo
     state,
     phase: phaseOf(state),
     reason: null,
+    dependency: null,
     nodes: numberOf(row.NNodes),
     cpus: numberOf(row.NCPUS),
-    memory: textOrNull(row.ReqMem),
+    ...resourcesOf(row.ReqTRES, row.ReqMem),
     nodeList,
     timeLimitSeconds: timeLimitOf(row.Timelimit),
     elapsedSeconds: numberOf(row.ElapsedRaw),

@@ -2,7 +2,7 @@
 // data, the patterns come from the submit line.
 
 import {parseJobId} from '../slurm-job.ts';
-import {type SbatchOptions, sbatchOptions} from './parse-sbatch.ts';
+import {parseSbatchArgs, scriptOptions} from './parse-sbatch.ts';
 
 export type NamedJob = {
   /** The displayed ID, such as `12` or `12_3`. */
@@ -35,23 +35,26 @@ function defaultPattern({id}: NamedJob): string {
   return id.includes('_') ? 'slurm-%A_%a.out' : 'slurm-%j.out';
 }
 
-/** Before 24.05 the accounting records only the sbatch command line. Arguments after the script name are ignored. */
-export function outputsOfLine(submitLine: string, job: NamedJob): Outputs {
+/** Before 24.05 the accounting has only the sbatch command line, and perhaps the script. The line takes precedence. */
+export function outputsOfLine(submitLine: string, job: NamedJob, script = ''): Outputs {
   const own = ownOptions(submitLine, job.workDir);
-  const {output, error} = own ?? sbatchOptions(submitLine.split(' ').slice(1));
-  // The portal passes --output unless the script sets it, and the script's own options are no longer known.
-  const stdout = output ?? (own === null ? defaultPattern(job) : null);
-  return outputsNamed(stdout, error, job);
+  if (own !== null) return outputsNamed(own.output, own.error, job);
+  const given = new Map([...scriptOptions(script).options, ...parseSbatchArgs(submitLine.split(' ').slice(1)).options]);
+  return outputsNamed(given.get('output') ?? defaultPattern(job), given.get('error') ?? null, job);
+}
+
+export function isPortalLine(submitLine: string): boolean {
+  return /^\S*sbatch --parsable --propagate=\S+ /.test(submitLine);
 }
 
 /**
  * The submit line is unquoted. One built by `submitArgs` can still be parsed, because it ends with the known working
  * directory and the output path.
  */
-function ownOptions(line: string, workDir: string | null): Pick<SbatchOptions, 'output' | 'error'> | null {
+function ownOptions(line: string, workDir: string | null): Readonly<Record<'output' | 'error', string | null>> | null {
   const folder = ` --chdir=${workDir}`;
   const at = line.lastIndexOf(folder);
-  if (!/^\S*sbatch --parsable --propagate=NONE /.test(line) || at < 0) return null;
+  if (!isPortalLine(line) || at < 0) return null;
   const rest = line.slice(at + folder.length);
   if (rest !== '' && !rest.startsWith(' --output=')) return null;
   const before = line

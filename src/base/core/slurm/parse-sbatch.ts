@@ -1,10 +1,7 @@
-// Parses the output options of an sbatch command line or of a job script.
+// Parses the options of an sbatch command line or of a job script.
 
-export type SbatchOptions = {
-  readonly output: string | null;
-  readonly error: string | null;
-  readonly array: string | null;
-};
+/** The last value of each option, by its long name. An option without a value has null. */
+export type SbatchOptions = ReadonlyMap<string, string | null>;
 
 /** Options that do not consume the next argument (slurm_opt.c, 20.11 to 23.11). */
 const flagOptions = new Set(
@@ -13,60 +10,62 @@ const flagOptions = new Set(
     'use-min-nodes verbose version wait exclusive get-user-env nice no-kill propagate'
   ).split(' '),
 );
-const flagLetters = 'HOQVWhsvk';
-const letters: Readonly<Record<string, keyof SbatchOptions>> = {o: 'output', e: 'error', a: 'array'};
+
+const longNames = new Map(
+  (
+    'a:array A:account b:begin B:extra-node-info c:cpus-per-task C:constraint d:dependency D:chdir e:error F:nodefile G:gpus ' +
+    'H:hold i:input J:job-name k:no-kill L:licenses m:distribution M:clusters n:ntasks N:nodes o:output O:overcommit ' +
+    'p:partition q:qos Q:quiet s:oversubscribe S:core-spec t:time v:verbose w:nodelist W:wait x:exclude'
+  )
+    .split(' ')
+    .map((pair) => [pair.charAt(0), pair.slice(2)]),
+);
+
+const knownNames = [...longNames.values(), ...flagOptions, 'mem', 'mem-per-cpu'];
 
 /** Long options may be abbreviated as long as they are unambiguous (getopt_long(3)). */
-function optionOf(name: string): keyof SbatchOptions | undefined {
-  const names = ['output', 'error', 'array'] as const;
-  return names.find((one) => name.length > 1 && one.startsWith(name));
+function fullName(name: string): string {
+  return knownNames.includes(name) ? name : (knownNames.find((known) => known.startsWith(name)) ?? name);
 }
 
-/**
- * Parses the sbatch arguments up to the script name. A value with spaces looks like several arguments and ends the
- * parsing.
- */
-export function sbatchOptions(args: readonly string[]): SbatchOptions {
-  const found: Record<keyof SbatchOptions, string | null> = {output: null, error: null, array: null};
-  const note = (option: keyof SbatchOptions | undefined, value: string | undefined): void => {
-    if (option !== undefined) found[option] = value ?? null;
-  };
+/** `rest` begins with the first argument that is no option, which is normally the script's name. */
+export function parseSbatchArgs(args: readonly string[]): {
+  readonly options: SbatchOptions;
+  readonly rest: readonly string[];
+} {
+  const options = new Map<string, string | null>();
   let at = 0;
-  for (; at < args.length; at += 1) {
+  for (; /^-(-.|[^-])/.test(args[at] ?? ''); at += 1) {
     const word = args[at] ?? '';
-    if (!/^-(-.|[^-])/.test(word)) break;
     if (word.startsWith('--')) {
-      const [name = '', ...value] = word.slice(2).split('=');
-      if (value.length > 0) note(optionOf(name), value.join('='));
-      else if (!flagOptions.has(name)) note(optionOf(name), args[++at]);
+      const [given = '', ...value] = word.slice(2).split('=');
+      const name = fullName(given);
+      options.set(name, value.length > 0 ? value.join('=') : flagOptions.has(name) ? null : (args[++at] ?? null));
       continue;
     }
-    const cluster = word.slice(1);
-    const taking = [...cluster].findIndex((letter) => !flagLetters.includes(letter));
-    if (taking < 0) continue;
-    const attached = cluster.slice(taking + 1);
-    note(letters[cluster.charAt(taking)], attached === '' ? args[++at] : attached);
+    for (let index = 1; index < word.length; index += 1) {
+      const name = longNames.get(word.charAt(index)) ?? word.charAt(index);
+      options.set(name, flagOptions.has(name) ? null : word.slice(index + 1) || (args[++at] ?? null));
+      if (!flagOptions.has(name)) break;
+    }
   }
-  return found;
+  return {options, rest: args.slice(at)};
 }
 
 /**
- * Parses the `#SBATCH` lines before the script's first command (sbatch(1)). Returns null for a heterogeneous job, whose
- * components each have their own options. It works line by line, because a single regular expression took hours on a 4
- * MB script.
+ * Parses the `#SBATCH` lines before the script's first command (sbatch(1)). Of a heterogeneous job, these are the
+ * options of the first component. It works line by line, because a single regular expression took hours on a 4 MB
+ * script.
  */
-export function scriptOptions(script: string): SbatchOptions | null {
+export function scriptOptions(script: string): {readonly options: SbatchOptions; readonly isHeterogeneous: boolean} {
   const args: string[] = [];
+  let isHeterogeneous = false;
   for (const line of script.split('\n')) {
-    if (!line.startsWith('#SBATCH')) {
-      if (/^\s*[^\s#]/.test(line)) break;
-      continue;
-    }
-    const given = line.slice('#SBATCH'.length);
-    if (/^\s*(?:het|pack)job(?:\s|$)/i.test(given)) return null;
-    args.push(...argsOf(given));
+    isHeterogeneous = /^#SBATCH\s*(?:het|pack)job(?:\s|$)/i.test(line);
+    if (isHeterogeneous || /^\s*[^\s#]/.test(line)) break;
+    if (line.startsWith('#SBATCH')) args.push(...argsOf(line.slice('#SBATCH'.length)));
   }
-  return sbatchOptions(args);
+  return {options: parseSbatchArgs(args).options, isHeterogeneous};
 }
 
 /** Splits a line as sbatch does (opt.c, get_argument), handling quotes, backslashes and `#` comments. */

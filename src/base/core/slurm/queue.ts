@@ -1,10 +1,11 @@
 // Reads the jobs that slurmctld knows. It keeps finished jobs for MinJobAge.
 
 import type {Job} from '../job.ts';
+import {arrayFields} from './arrays.ts';
 import {outputsNamed} from './output-path.ts';
 import {queryRows, type Row} from './rows.ts';
 import {type SlurmRunner, stdoutOf} from './runner.ts';
-import {exitOf, instantOf, numberOf, phaseOf, secondsOf, textOrNull, timeLimitOf} from './values.ts';
+import {exitOf, instantOf, numberOf, phaseOf, resourcesOf, secondsOf, textOrNull, timeLimitOf} from './values.ts';
 
 /**
  * These columns are stable since Slurm 20.02. `squeue --json` is not used, because in Slurm 22.05 it ignores --user and
@@ -34,6 +35,8 @@ const columns = [
   'STDERR',
   'Comment',
   'Name',
+  'tres-alloc',
+  'Dependency',
 ] as const;
 
 export type QueueQuery = {readonly user?: string | null; readonly job?: string; readonly partition?: string | null};
@@ -56,6 +59,7 @@ export async function readQueue(slurm: SlurmRunner, only: QueueQuery): Promise<Q
     columns,
     map: jobOf,
     mayTruncate: true,
+    allTasks: true,
     isEmptyIf: (stderr) => /invalid job id/i.test(stderr),
   });
   return {jobs: rows, isCut: truncated};
@@ -80,7 +84,7 @@ function jobOf(row: Row<(typeof columns)[number]>): Job {
   const workDir = textOrNull(row.WorkDir);
   const nodeList = textOrNull(row.NodeList);
   const job = {
-    id: row.JobArrayID,
+    ...arrayFields(row.JobArrayID),
     rawId: row.JobID,
     name: row.Name,
     user: row.UserName,
@@ -90,6 +94,8 @@ function jobOf(row: Row<(typeof columns)[number]>): Job {
   const {stdout, stderr} = outputsNamed(textOrNull(row.STDOUT), textOrNull(row.STDERR), job);
   return {
     id: job.id,
+    rawId: job.rawId,
+    taskList: job.taskList,
     name: job.name,
     user: job.user,
     account: textOrNull(row.Account),
@@ -98,9 +104,10 @@ function jobOf(row: Row<(typeof columns)[number]>): Job {
     state,
     phase,
     reason: phase === 'waiting' ? textOrNull(row.Reason) : null,
+    dependency: phase === 'waiting' ? textOrNull(row.Dependency) : null,
     nodes: numberOf(row.NumNodes),
     cpus: numberOf(row.NumCPUs),
-    memory: row.MinMemory === '0' ? null : textOrNull(row.MinMemory),
+    ...resourcesOf(row['tres-alloc'], row.MinMemory),
     nodeList,
     timeLimitSeconds: timeLimitOf(row.TimeLimit),
     elapsedSeconds: secondsOf(row.TimeUsed),

@@ -1,6 +1,6 @@
 // Parses Slurm's times, durations, states and exit codes.
 
-import type {JobPhase} from '../job.ts';
+import type {Job, JobPhase} from '../job.ts';
 import {parseGpus} from '../slurm-conf.ts';
 
 /** Parses epoch seconds (SLURM_TIME_FORMAT=%s). Returns null for `N/A`, `Unknown` and `None`. */
@@ -19,6 +19,15 @@ export function secondsOf(word: string): number | null {
   if (parts === null) return null;
   const [, days = '0', hours = '0', minutes = '0', seconds = '0'] = parts;
   return ((Number(days) * 24 + Number(hours)) * 60 + Number(minutes)) * 60 + Number(seconds);
+}
+
+/** Converts a time limit as sbatch(1) accepts it. Unlike in Slurm's output, a single number is in minutes. */
+export function requestedSeconds(limit: string): number | null {
+  const [, days, clock = ''] = /^(?:(\d+)-)?(\d+(?::\d+){0,2})$/.exec(limit) ?? [];
+  if (clock === '') return null;
+  const parts = clock.split(':').map(Number);
+  const [hours = 0, minutes = 0, seconds = 0] = days === undefined && parts.length < 3 ? [0, ...parts] : parts;
+  return ((Number(days ?? 0) * 24 + hours) * 60 + minutes) * 60 + seconds;
 }
 
 /** In a partition without a limit, the backfill scheduler gives a job without a limit one of 365 days. */
@@ -92,6 +101,12 @@ export function tresValue(tres: string, name: string): string {
   if (at < 0) return '';
   const end = tres.indexOf(',', at);
   return tres.slice(at + name.length + 1, end < 0 ? undefined : end);
+}
+
+/** `otherwise` is used if the list has no memory. It may be the amount for one CPU or one node. */
+export function resourcesOf(tres: string, otherwise: string): Pick<Job, 'memory' | 'gpus'> {
+  const memory = tresValue(tres, 'mem') || otherwise;
+  return {memory: memory === '0' ? null : textOrNull(memory), gpus: Number(tresValue(tres, 'gres/gpu')) || 0};
 }
 
 /** Converts `512K` or `1.50G` to bytes. A number without a unit is in bytes already. */

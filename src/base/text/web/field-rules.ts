@@ -12,6 +12,7 @@ export const fieldRules = {
     en: 'a duration is expected, for example 30m, 1h or 2-12:00:00',
     ko: '시간을 입력하십시오. 예: 30m, 1h, 2-12:00:00',
   },
+  'above-zero': {en: 'the time limit must be longer than zero', ko: '시간 제한은 0보다 길어야 합니다'},
   nodes: {
     en: 'a node count or a range is expected, for example 2 or 2-4',
     ko: '노드 수를 입력하십시오. 예: 2, 최소 2개 최대 4개는 2-4',

@@ -54,6 +54,17 @@ const jobs = {
       ko: '컨트롤러 장애 후 몇 초 안에 다른 컨트롤러가 이어받습니다. 다시 시도하십시오',
     },
   },
+  'accounting-down': {
+    status: 503,
+    what: {
+      en: 'Slurm’s accounting (slurmdbd) is not responding: {why}',
+      ko: 'Slurm 어카운팅(slurmdbd)이 응답하지 않습니다: {why}',
+    },
+    hint: {
+      en: 'jobs keep running; finished jobs and their usage appear again when it responds',
+      ko: '작업은 계속 실행됩니다. 어카운팅이 복구되면 종료된 작업과 사용량이 다시 표시됩니다',
+    },
+  },
   'slurm-unreadable': {
     status: 502,
     what: {en: 'could not parse the output of {command}', ko: '{command}의 출력을 해석할 수 없습니다'},
@@ -115,6 +126,34 @@ const jobs = {
   'output-missing': {
     status: 404,
     what: {en: 'the output file of job {id} does not exist yet', ko: '작업 {id}의 출력이 아직 없습니다'},
+  },
+  'output-gone': {
+    status: 404,
+    what: {en: 'the output file {path} does not exist', ko: '출력 파일 {path}이(가) 없습니다'},
+    hint: {
+      en: 'it was moved or deleted, or the job never created it',
+      ko: '옮겨졌거나 삭제되었거나 작업이 만들지 못했습니다',
+    },
+  },
+  'limit-elapsed': {
+    status: 409,
+    what: {
+      en: 'job {id} has already run for {elapsed}, so this time limit would kill it immediately',
+      ko: '작업 {id}은(는) 이미 {elapsed} 동안 실행되어 이 시간 제한을 적용하면 즉시 종료됩니다',
+    },
+    hint: {en: 'enter a longer limit, or cancel the job', ko: '더 긴 시간을 입력하거나 작업을 취소하십시오'},
+  },
+  'no-failed-tasks': {
+    status: 409,
+    what: {en: 'Slurm lists no failed tasks of job {id}', ko: 'Slurm에 작업 {id}의 실패한 태스크가 없습니다'},
+  },
+  'submit-unrecorded': {
+    status: 503,
+    what: {
+      en: 'Redis is not responding, so the portal cannot tell whether this job was already submitted',
+      ko: 'Redis가 응답하지 않아 이 작업이 이미 제출되었는지 확인할 수 없습니다',
+    },
+    hint: {en: 'try again in a few seconds', ko: '몇 초 뒤에 다시 시도하십시오'},
   },
   'jobs-of-others': {
     status: 403,

@@ -26,18 +26,18 @@ export type OutputTail = {
   readonly state: string;
 };
 
-/** Throws `output-missing` if the file does not exist yet, and `path-outside` if it is outside the user's roots. */
+/** Throws `output-missing` if the file does not exist yet, `output-gone` if it never will, and `path-outside` if it is outside the user's roots. */
 export async function tailOutput(
   run: SlurmRun,
   location: Location,
   requested: AsRequestOf<'tail'>,
 ): Promise<OutputTail> {
-  const job = await queryOwnJob(run, requested.id);
+  const job = await queryOwnJob(run, requested.id, {needsOutputs: true});
   const path = requested.stream === 'stdout' ? job.stdout : job.stderr;
   if (path === null) throw new WebRefusal('output-missing', {id: requested.id});
   const handle = await openFile(location, parsePath(path)).catch((thrown: unknown) => {
-    if (systemCode(thrown) === 'ENOENT') throw new WebRefusal('output-missing', {id: requested.id}, {cause: thrown});
-    throw thrown;
+    if (systemCode(thrown) !== 'ENOENT') throw thrown;
+    throw new WebRefusal(job.phase === 'ended' ? 'output-gone' : 'output-missing', {id: job.id, path}, {cause: thrown});
   });
   try {
     const {size} = await handle.stat();

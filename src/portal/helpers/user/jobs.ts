@@ -1,8 +1,12 @@
 // Handles job requests as the user's Unix account: listing, submitting, controlling, and reading output.
 
+import {cleanText} from '../../../base/core/clean-text.ts';
 import type {Job} from '../../../base/core/job.ts';
+import {formatSlurmTime} from '../../../base/core/quantity.ts';
+import {readJobUsage} from '../../../base/core/slurm/job-usage.ts';
 import {readPartitions} from '../../../base/core/slurm/partitions.ts';
 import {jobsOf, pickJob} from '../../../base/core/slurm/pick-job.ts';
+import {requestedSeconds} from '../../../base/core/slurm/values.ts';
 import {isHeld, jobToControl, parseJobId, type SlurmJobId, tasksToQuery} from '../../../base/core/slurm-job.ts';
 import {retry} from '../../../base/system/retry.ts';
 import {WebRefusal} from '../../app/web-refusal.ts';
@@ -11,7 +15,7 @@ import {CachedEnded} from '../../jobs/ended-jobs-cache.ts';
 import {maxScriptBytes, type SubmitOptions} from '../../jobs/job.ts';
 import {countJobs, statisticsOf} from '../../jobs/job-statistics.ts';
 import {readOwnReport} from '../../jobs/own-report.ts';
-import {listJobs, queryActiveJobs, queryJob, queryOwnJob} from '../../jobs/query-jobs.ts';
+import {listJobs, queryActiveJobs, queryDraft, queryJob, queryOwnJob, queryScript} from '../../jobs/query-jobs.ts';
 import type {JobRequest} from '../../jobs/requests.ts';
 import {runnerOf, runSlurm, type SlurmRun, slurmRefusal} from '../../jobs/run-slurm.ts';
 import {checkScript, submitArgs, submittedId} from '../../jobs/sbatch-options.ts';
@@ -34,6 +38,8 @@ export async function submitJob(
 
 export async function sbatch(run: SlurmRun, args: readonly string[], script: string): Promise<{id: string}> {
   const output = await runSlurm(run, 'sbatch', args, {stdin: Buffer.from(script)});
+  // slurmctld may have accepted a request whose response was lost.
+  if (output.code !== 0 && /socket timed out|zero bytes/i.test(output.stderr)) throw new WebRefusal('submit-unknown');
   if (output.code !== 0) throw slurmRefusal(output);
   const id = submittedId(output.stdout);
   if (id === null) throw new WebRefusal('slurm-unreadable', {command: 'sbatch'});
@@ -69,7 +75,8 @@ export async function controlJob(run: SlurmRun, id: string, order: JobControl): 
   if (before.phase === 'ended') throw new WebRefusal('job-over', {id, state: before.state});
   const requested = parseJobId(id);
   if (requested === null) throw new WebRefusal('job-unknown', {id});
-  if (order !== 'cancel' && (before.phase !== 'waiting' || requested.step !== null)) {
+  const isPending = (before.array?.outcomes ?? [before]).some(({phase}) => phase === 'waiting');
+  if (order !== 'cancel' && (!isPending || requested.step !== null)) {
     throw new WebRefusal('job-unheld', {id, state: before.state});
   }
   const target = await targetOf(run, requested, before, order);
@@ -79,15 +86,20 @@ export async function controlJob(run: SlurmRun, id: string, order: JobControl): 
       : await runSlurm(run, 'scontrol', [order, ...target.words]);
   if (output.code !== 0) throw slurmRefusal(output);
   // When only a step is cancelled, its job continues, so there is nothing to wait for.
-  return requested.step === null ? settled(run, before, target.id, order) : queryJob(run, id);
+  if (requested.step !== null) return queryJob(run, id);
+  const after = await settled(run, before, target.id, order);
+  return before.array === undefined ? after : queryJob(run, id);
 }
 
-/** Resolves to the updated job. Throws `job-foreign` or Slurm's own refusal. */
+/** Resolves to the updated job. Throws `job-foreign`, `limit-elapsed` or Slurm's own refusal. */
 async function changeJob(run: SlurmRun, request: AsRequestOf<'requeue' | 'limit'>): Promise<Job> {
   const {id} = request;
   const requested = parseJobId(id);
   if (requested === null) throw new WebRefusal('job-foreign', {id});
-  await queryOwnJob(run, id);
+  const {phase, elapsedSeconds} = await queryOwnJob(run, id);
+  const limit = request.kind === 'limit' ? requestedSeconds(request.timeLimit ?? '') : null;
+  if (limit !== null && phase === 'running' && limit <= (elapsedSeconds ?? 0))
+    throw new WebRefusal('limit-elapsed', {id, elapsed: formatSlurmTime(elapsedSeconds ?? 0)});
   const target = jobToControl(requested) ?? requested.job;
   const args =
     request.kind === 'requeue'
@@ -113,7 +125,7 @@ async function targetOf(run: SlurmRun, requested: SlurmJobId, before: Job, order
   const id: SlurmJobId = isOne ? {job, part: {kind: 'whole'}, step: null} : requested;
   const words = jobToControl(id);
   if (order === 'cancel') return {id, words: words === null ? ['--state=PENDING', job] : [words]};
-  const isArray = before.id.includes('_');
+  const isArray = before.taskList !== null || before.array !== undefined;
   if (words !== null && (id.part.kind !== 'whole' || !isArray)) return {id, words: [words]};
   // For a whole array, name only the pending tasks, because scontrol reports an error for each finished one.
   const waiting = await waitingTasks(run, job);
@@ -173,13 +185,20 @@ export async function handleJobRequest(request: JobRequest, given: JobsDeps): Pr
   const {enabled, bin} = given.settings.slurm;
   if (!enabled) throw new WebRefusal('slurm-off', {node: given.settings.node});
   const run: SlurmRun = {bin, account: given.account, signal: given.signal};
+  const home = pathOf(given.place.roots[0] ?? []);
   switch (request.kind) {
     case 'submit':
-      return submitJob(run, request.options, given.body, pathOf(given.place.roots[0] ?? []));
+      return submitJob(run, request.options, given.body, home);
     case 'jobs':
       return listJobs(request.filter, {run, kept: cachedEnded});
     case 'job':
       return queryJob(run, request.id);
+    case 'job-script':
+      return {script: cleanText(await queryScript(run, await queryOwnJob(run, request.id)))};
+    case 'job-usage':
+      return readJobUsage(runnerOf(run), await queryOwnJob(run, request.id), {hasAccounting: true});
+    case 'job-draft':
+      return queryDraft(run, await queryOwnJob(run, request.id), home, request.onlyFailed);
     case 'cancel':
     case 'hold':
     case 'release':
