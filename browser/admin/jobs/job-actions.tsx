@@ -3,7 +3,7 @@
 import type {ReactNode} from 'react';
 import {isHeld} from '../../../src/base/core/slurm-job.ts';
 import type {Job} from '../../shared/api/jobs.ts';
-import {pendingHetJobId} from '../../shared/api/jobs.ts';
+import {hasPendingPart, pendingHetJobId} from '../../shared/api/jobs.ts';
 import {useSay} from '../../shared/words/use-words.tsx';
 import {ActionButton} from '../nodes/action-button.tsx';
 
@@ -15,21 +15,23 @@ export function JobActions({job}: {readonly job: Job}): ReactNode {
   const order = held ? 'release' : 'hold';
   return (
     <>
-      {job.phase === 'waiting' && (
+      {hasPendingPart(job) && (
         <ActionButton action="slurm-job" input={{job: id, mode: order}} label={`${say(`job.${order}`)} ${id}`}>
           {say(`job.${order}`)}
         </ActionButton>
       )}
-      {(job.phase === 'running' ? (['limit', 'requeue'] as const) : (['limit'] as const)).map((mode) => (
-        <ActionButton
-          key={mode}
-          action="slurm-job"
-          input={{job: job.id, mode}}
-          label={`${say(`job.${mode}`)} ${job.id}`}
-        >
-          {say(`job.${mode}`)}
-        </ActionButton>
-      ))}
+      {(job.phase === 'running' && job.array === null ? (['limit', 'requeue'] as const) : (['limit'] as const)).map(
+        (mode) => (
+          <ActionButton
+            key={mode}
+            action="slurm-job"
+            input={{job: job.id, mode}}
+            label={`${say(`job.${mode}`)} ${job.id}`}
+          >
+            {say(`job.${mode}`)}
+          </ActionButton>
+        ),
+      )}
       <ActionButton action="slurm-job" input={{job: id, mode: 'cancel'}} label={`${say('job.cancel')} ${id}`}>
         {say('frame.cancel')}
       </ActionButton>

@@ -1,76 +1,113 @@
-// Lists the configured compute nodes, and accepts any other node by name or Slurm hostlist.
+// Lists Slurm's compute nodes with their states, and accepts several nodes as a hostlist.
 
-import {Button, TextInput} from '@mantine/core';
+import {Button, Group, TextInput} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useState} from 'react';
-import {type ComputeNode, computeNodes, getConfig} from '../../shared/api/config.ts';
-import {listNodeStates, type NodeState} from '../../shared/api/jobs.ts';
-import {hasRole} from '../../shared/api/session.ts';
-import type {Status} from '../../shared/api/status.ts';
+import {formatBytes, formatCount} from '../../../src/base/core/quantity.ts';
+import {type ComputeNode, listNodes} from '../../shared/api/jobs.ts';
+import {useDebouncedText} from '../../shared/jobs/job-filter.ts';
 import {type Column, DataTable} from '../../shared/kit/data-table.tsx';
 import {LevelMark} from '../../shared/kit/level-mark.tsx';
 import {EmptyState, Panel} from '../../shared/kit/panel.tsx';
 import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {useRoute} from '../../shared/route/router.tsx';
-import {useSession} from '../../shared/session/use-session.tsx';
 import {useSay} from '../../shared/words/use-words.tsx';
 import {ActionButton} from './action-button.tsx';
 import style from './compute-panel.module.css';
 import {nodeLevel, nodeModes} from './offered-actions.ts';
 
-export function ComputePanel({status}: {readonly status: Status}): ReactNode {
+const pageSize = 50;
+
+export function ComputePanel(): ReactNode {
   const say = useSay();
-  const {account} = useSession();
-  const {nodesTotal, nodesDown} = status.services['slurm']?.facts ?? {nodesTotal: null, nodesDown: null};
-  const known = typeof nodesTotal === 'number' && typeof nodesDown === 'number';
+  const [{search, offset}, show] = useState({search: '', offset: 0});
+  const [typed, type] = useDebouncedText(search, (text) => show({search: text, offset: 0}));
+  const resource = useResource(listNodes(search.trim(), offset, pageSize), 5);
+  const page = resource.value;
+  const aside = (
+    <>
+      {page !== null && resource.failure === null && (
+        <span>{say('glance.nodes-of', {up: formatCount(page.available), total: formatCount(page.total)})}</span>
+      )}
+      <TextInput
+        type="search"
+        size="xs"
+        aria-label={say('compute.search')}
+        placeholder={say('compute.search')}
+        value={typed}
+        maxLength={256}
+        onChange={(event) => type(event.currentTarget.value)}
+      />
+    </>
+  );
   return (
-    <Panel
-      title={say('nodes.compute')}
-      flush
-      aside={known ? <span>{say('glance.nodes-of', {up: nodesTotal - nodesDown, total: nodesTotal})}</span> : undefined}
-    >
-      {/* Only administrators may read the configuration. */}
-      {hasRole(account.role, 'admin') && <NamedNodes />}
+    <Panel title={say('nodes.compute')} flush aside={aside}>
+      <ResourceView resource={resource} lines={2}>
+        {({nodes, matching, total}) => (
+          <>
+            {nodes.length === 0 ? (
+              <EmptyState>{say(total === 0 ? 'nodes.none' : 'compute.no-match')}</EmptyState>
+            ) : (
+              <NodeTable nodes={nodes} isStale={resource.failure !== null} />
+            )}
+            {(offset > 0 || matching > pageSize) && (
+              <Pager offset={offset} matching={matching} turn={(to) => show({search, offset: to})} />
+            )}
+          </>
+        )}
+      </ResourceView>
       <ByName />
     </Panel>
   );
 }
 
-function NamedNodes(): ReactNode {
+/** A state that could not be refreshed is shown as unknown. */
+function NodeTable({nodes, isStale}: {readonly nodes: readonly ComputeNode[]; readonly isStale: boolean}): ReactNode {
   const say = useSay();
-  const resource = useResource(getConfig());
-  const {value, failure} = useResource(listNodeStates(), 5);
-  // A state that could not be refreshed is shown as unknown.
-  const states = new Map((failure === null ? value : null)?.map((node) => [node.name, node]));
+  const share = (key: 'cpus' | 'gpus' | 'memoryMiB', format: (amount: number) => string) => ({
+    nowrap: true,
+    cell: (node: ComputeNode) => say('used.of', {used: format(node[key].used), requested: format(node[key].total)}),
+  });
   const columns: readonly Column<ComputeNode>[] = [
-    {title: say('nodes.name'), cell: ({hostname}) => <b>{hostname}</b>},
-    {title: say('nodes.address'), nowrap: true, cell: ({address}) => address},
-    {title: say('job.state'), cell: ({hostname}) => <State node={states.get(hostname)} />},
+    {title: say('nodes.name'), cell: ({name}) => <b>{name}</b>},
+    {
+      title: say('job.state'),
+      cell: ({state, reason}) => (
+        <div>
+          <LevelMark level={nodeLevel(isStale ? undefined : state)} word={isStale ? say('level.unknown') : state} />
+          <div className="quiet">{reason}</div>
+        </div>
+      ),
+    },
+    {title: say('job.partition'), cell: ({partitions}) => partitions.join(', ')},
+    {title: say('job.cpus'), ...share('cpus', formatCount)},
+    {title: say('job.memory'), ...share('memoryMiB', (mebibytes) => formatBytes(mebibytes * 2 ** 20))},
+    ...(nodes.some(({gpus}) => gpus.total > 0) ? [{title: say('job.gpus'), ...share('gpus', formatCount)}] : []),
     {
       title: say('actions.title'),
       buttons: true,
-      cell: ({hostname}) => <NodeButtons name={hostname} state={states.get(hostname)?.state} />,
+      cell: ({name, state}) => <NodeButtons name={name} state={isStale ? undefined : state} />,
     },
   ];
-  return (
-    <ResourceView resource={resource} lines={2}>
-      {(config) => {
-        const nodes = computeNodes(config);
-        if (nodes.length === 0) return <EmptyState>{say('nodes.none')}</EmptyState>;
-        return <DataTable headless columns={columns} rows={nodes} keyOf={({hostname}) => hostname} />;
-      }}
-    </ResourceView>
-  );
+  return <DataTable columns={columns} rows={nodes} keyOf={({name}) => name} />;
 }
 
-function State({node}: {readonly node: NodeState | undefined}): ReactNode {
+type PagerProps = {readonly offset: number; readonly matching: number; readonly turn: (offset: number) => void};
+
+function Pager({offset, matching, turn}: PagerProps): ReactNode {
   const say = useSay();
+  const last = Math.min(offset + pageSize, matching);
   return (
-    <>
-      <LevelMark level={nodeLevel(node?.state)} word={node?.state ?? say('level.unknown')} />
-      {node?.reason && <span className="quiet"> {node.reason}</span>}
-    </>
+    <Group justify="flex-end" gap="xs" p="xs">
+      {say('jobs.of', {first: formatCount(offset + 1), last: formatCount(last), total: formatCount(matching)})}
+      <Button variant="default" size="compact-xs" disabled={offset === 0} onClick={() => turn(offset - pageSize)}>
+        {say('compute.previous')}
+      </Button>
+      <Button variant="default" size="compact-xs" disabled={last === matching} onClick={() => turn(last)}>
+        {say('compute.next')}
+      </Button>
+    </Group>
   );
 }
 

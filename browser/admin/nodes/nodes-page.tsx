@@ -24,7 +24,7 @@ export function NodesPage(): ReactNode {
             <Panel title={say('nodes.controllers')} flush>
               <Controllers status={status} />
             </Panel>
-            <ComputePanel status={status} />
+            <ComputePanel />
           </div>
         )}
       </LiveBody>

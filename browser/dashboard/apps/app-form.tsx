@@ -13,11 +13,12 @@ import {FailureNote, Note} from '../../shared/kit/failure-note.tsx';
 import {fieldFaults} from '../../shared/kit/field-faults.ts';
 import {Panel} from '../../shared/kit/panel.tsx';
 import {RawText} from '../../shared/kit/raw-text.tsx';
-import {useMutation} from '../../shared/resource/use-mutation.ts';
 import {Link, useRoute} from '../../shared/route/router.tsx';
 import {useSession} from '../../shared/session/use-session.tsx';
 import {useSay, useWords} from '../../shared/words/use-words.tsx';
+import {FileChooser} from '../files/file-chooser.tsx';
 import {runUpload} from '../files/run-upload.ts';
+import {SubmissionFailure, useSubmission} from '../submit/use-submission.tsx';
 
 /** Returns an empty string if the app can run in this partition. An empty partition name means any. */
 export function lacksOf({partitions, slurm}: App, partition: string): string {
@@ -30,7 +31,7 @@ export function AppForm({app, catalogue}: {readonly app: App; readonly catalogue
   const say = useSay();
   const {go} = useRoute();
   const {account} = useSession();
-  const {busy, failure, order} = useMutation();
+  const {busy, failure, submit: order} = useSubmission();
   const [values, setValues] = useState(() =>
     Object.fromEntries(Object.entries(app.fields).map(([name, field]) => [name, field.default ?? ''])),
   );
@@ -61,7 +62,7 @@ export function AppForm({app, catalogue}: {readonly app: App; readonly catalogue
             ))}
             {app.partitions.length > 1 && (
               <NativeSelect
-                label={say('submit.partition')}
+                label={say('submit.field.partition')}
                 value={partition}
                 onChange={(event) => setPartition(event.currentTarget.value)}
                 data={[
@@ -71,7 +72,7 @@ export function AppForm({app, catalogue}: {readonly app: App; readonly catalogue
               />
             )}
             {lacks !== '' && <Note level="warning">{say('apps.lacks', {lacks})}</Note>}
-            {faults.rest !== null && <FailureNote failure={faults.rest} />}
+            <SubmissionFailure failure={faults.rest} />
             {checked && failure === null && <Note level="ok">{say('apps.checked')}</Note>}
             <Group>
               <Button type="submit" loading={busy} disabled={lacks !== ''}>
@@ -145,6 +146,7 @@ function FieldInput({name, field, catalogue, value, error, change}: FieldInputPr
       <TextInput
         {...common}
         spellCheck={false}
+        rightSection={type === 'file' && <FileChooser kind="file" start={value} choose={change} />}
         inputMode={type === 'number' ? 'decimal' : 'text'}
         description={(min ?? max) === undefined ? null : `${min ?? ''} … ${max ?? ''}`}
       />

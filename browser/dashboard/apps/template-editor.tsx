@@ -2,16 +2,19 @@
 
 import {Button, Group, NativeSelect, SimpleGrid, Stack, TextInput} from '@mantine/core';
 import {type FormEvent, type ReactNode, useState} from 'react';
+import {scriptOptions} from '../../../src/base/core/slurm/parse-sbatch.ts';
+import {formFields} from '../../../src/base/core/slurm/submit-form.ts';
 import {fieldTypes} from '../../../src/base/core/web/apps.ts';
 import {
   type App,
   type Catalogue,
   type Field,
-  getJobTemplate,
   removeTemplate,
   saveTemplate,
   type Template,
 } from '../../shared/api/apps.ts';
+import type {Failure} from '../../shared/api/failure.ts';
+import {getDraft} from '../../shared/api/jobs.ts';
 import {ConfirmButton} from '../../shared/kit/confirm-button.tsx';
 import {FailureNote} from '../../shared/kit/failure-note.tsx';
 import {fieldFaults} from '../../shared/kit/field-faults.ts';
@@ -22,7 +25,8 @@ import {useResource} from '../../shared/resource/use-resource.ts';
 import {useRoute} from '../../shared/route/router.tsx';
 import {useSession} from '../../shared/session/use-session.tsx';
 import {useSay, useWords} from '../../shared/words/use-words.tsx';
-import {OptionFields, optionNames, typedIn} from '../submit/option-fields.tsx';
+import {DraftNotes} from '../submit/draft-notes.tsx';
+import {OptionFields, trimmed} from '../submit/option-fields.tsx';
 import {ScriptField} from '../submit/script-field.tsx';
 
 const blank: Template = {title: {en: '', ko: ''}, fields: {}, slurm: {}, needs: [], script: '#!/bin/bash\n'};
@@ -31,12 +35,34 @@ type EditorProps = {readonly catalogue: Catalogue; readonly app: App | undefined
 
 export function TemplateEditor(props: EditorProps): ReactNode {
   const job = useRoute().query.get('job');
-  const ofJob = useResource(job === null ? null : getJobTemplate(job));
+  const ofJob = useResource(job === null ? null : getDraft(job, false));
   if (job === null) return <Editor {...props} first={props.app ?? blank} />;
-  return <ResourceView resource={ofJob}>{(first) => <Editor {...props} first={first} />}</ResourceView>;
+  return (
+    <ResourceView resource={ofJob}>
+      {(draft) => {
+        const name = draft.fields['name'] ?? scriptOptions(draft.script).options.get('job-name') ?? '';
+        return (
+          <>
+            <DraftNotes draft={draft} />
+            <Editor
+              {...props}
+              first={{...blank, title: {en: name, ko: name}, script: draft.script, slurm: draft.fields}}
+            />
+          </>
+        );
+      }}
+    </ResourceView>
+  );
 }
 
 type Row = {readonly key: string; readonly name?: string; readonly field?: Field};
+
+/** The parts of a field that the service checks against each other. */
+const rowParts = ['min', 'default'];
+
+function concerns(failure: Failure | null, field: string): boolean {
+  return failure?.kind === 'told' && failure.field?.endsWith(field) === true;
+}
 
 function fieldIn(typed: (name: string) => string, {key, field}: Row): readonly [string, Field] {
   const part = (name: string): string | undefined => typed(`${key}.${name}`) || undefined;
@@ -67,12 +93,24 @@ function Editor({catalogue, app, first}: EditorProps & {readonly first: Template
   const [rows, setRows] = useState<readonly Row[]>(
     Object.entries(first.fields).map(([name, field]) => ({key: name, name, field})),
   );
-  const faults = fieldFaults(failure, [...optionNames, 'licenses', 'script'], {'script-syntax': 'script'});
+  const [slurm, setSlurm] = useState(first.slurm);
+  /** The variable of each row, as it was last saved. */
+  const [names, setNames] = useState<readonly string[]>([]);
+  const faults = fieldFaults(failure, [...formFields, 'licenses', 'script', ...rowParts], {'script-syntax': 'script'});
+  const rowFault = (index: number, part: string): string | undefined => {
+    const name = names[index] ?? '';
+    if (part === 'name')
+      return names.indexOf(name) < index && name !== '' ? say('submit.duplicate-variable') : undefined;
+    return concerns(failure, `fields.${name}.${part}`) ? faults.at(part) : undefined;
+  };
   const save = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault();
     const form = new FormData(event.currentTarget);
     const typed = (name: string): string => String(form.get(name) ?? '').trim();
-    const options = Object.entries({...first.slurm, ...typedIn(event.currentTarget), licenses: typed('licenses')});
+    const variables = rows.map(({key}) => typed(`${key}.name`));
+    setNames(variables);
+    if (new Set(variables).size < variables.length) return;
+    const options = Object.entries({...trimmed(slurm), licenses: typed('licenses')});
     const template = {
       title: {en: typed('title'), ko: typed('title')},
       script,
@@ -97,7 +135,7 @@ function Editor({catalogue, app, first}: EditorProps & {readonly first: Template
               maxLength={120}
               required
             />
-            <OptionFields typed={first.slurm} faultAt={faults.at} />
+            <OptionFields fields={slurm} script={script} change={setSlurm} faultAt={faults.at} />
             <TextInput
               name="licenses"
               label={say('template.licenses')}
@@ -123,8 +161,16 @@ function Editor({catalogue, app, first}: EditorProps & {readonly first: Template
         }
       >
         <span className="quiet">{say('template.fields-rule')}</span>
-        {rows.map((row) => (
-          <FieldRow key={row.key} row={row} remove={() => setRows(rows.filter((each) => each !== row))} />
+        {rows.map((row, index) => (
+          <FieldRow
+            key={row.key}
+            row={row}
+            faultAt={(part) => rowFault(index, part)}
+            remove={() => {
+              setRows(rows.filter((each) => each !== row));
+              setNames(names.filter((_, other) => other !== index));
+            }}
+          />
         ))}
       </Panel>
       {faults.rest !== null && <FailureNote failure={faults.rest} />}
@@ -144,16 +190,22 @@ function Editor({catalogue, app, first}: EditorProps & {readonly first: Template
   );
 }
 
-function FieldRow({row: {key, name, field}, remove}: {readonly row: Row; readonly remove: () => void}): ReactNode {
+type FieldRowProps = {
+  readonly row: Row;
+  readonly faultAt: (part: string) => string | undefined;
+  readonly remove: () => void;
+};
+
+function FieldRow({row: {key, name, field}, faultAt, remove}: FieldRowProps): ReactNode {
   const say = useSay();
   const {language} = useWords();
   const [type, setType] = useState<string>(field?.type ?? 'text');
   const part = (
     which: 'name' | 'label' | 'type' | 'default' | 'min' | 'max' | 'choices',
     defaultValue: string | number = '',
-  ) => ({name: `${key}.${which}`, label: say(`template.${which}`), defaultValue, w: 150});
+  ) => ({name: `${key}.${which}`, label: say(`template.${which}`), defaultValue, error: faultAt(which), w: 150});
   return (
-    <Group align="end" mt="xs" gap="xs">
+    <Group align="start" mt="xs" gap="xs">
       <TextInput {...part('name', name)} pattern="[a-z][a-z0-9_]{0,31}" title="a-z 0-9 _" required />
       <TextInput {...part('label', field?.label?.[language])} />
       <NativeSelect
@@ -167,7 +219,7 @@ function FieldRow({row: {key, name, field}, remove}: {readonly row: Row; readonl
           <TextInput key={bound} {...part(bound, field?.[bound])} type="number" step="any" w={90} />
         ))}
       {type === 'choice' && <TextInput {...part('choices', field?.choices?.join(', '))} required />}
-      <Button variant="default" onClick={remove}>
+      <Button variant="default" mt="1.55rem" onClick={remove}>
         {say('template.delete')}
       </Button>
     </Group>

@@ -2,10 +2,9 @@
 
 import type {ReactNode} from 'react';
 import {formatCount} from '../../../src/base/core/quantity.ts';
-import {waitingReason} from '../../../src/base/text/job-reasons.ts';
 import {type Job, type JobPage, type JobPhase, listJobs} from '../../shared/api/jobs.ts';
 import {useOnJobEvent} from '../../shared/jobs/job-list.tsx';
-import {JobState} from '../../shared/jobs/job-state.tsx';
+import {JobStatus} from '../../shared/jobs/job-state.tsx';
 import {jobTime, momentText} from '../../shared/jobs/job-table.tsx';
 import {type Column, DataTable} from '../../shared/kit/data-table.tsx';
 import {Note} from '../../shared/kit/failure-note.tsx';
@@ -13,7 +12,7 @@ import {EmptyState, Panel} from '../../shared/kit/panel.tsx';
 import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import {type Resource, useResource} from '../../shared/resource/use-resource.ts';
 import {Link} from '../../shared/route/router.tsx';
-import {useSay, useWords} from '../../shared/words/use-words.tsx';
+import {useSay} from '../../shared/words/use-words.tsx';
 import style from './my-overview.module.css';
 
 const jobsPerPhase = 5;
@@ -60,7 +59,6 @@ export function ActiveJobs(): ReactNode {
 
 function Jobs({jobs}: {readonly jobs: readonly Job[]}): ReactNode {
   const say = useSay();
-  const {language} = useWords();
   if (jobs.length === 0) return <EmptyState>{say('mine.no-jobs')}</EmptyState>;
   const timeOf = (job: Job): string => {
     if (job.phase !== 'waiting') return jobTime(job, (elapsed, limit) => say('job.time-of', {elapsed, limit}));
@@ -76,15 +74,7 @@ function Jobs({jobs}: {readonly jobs: readonly Job[]}): ReactNode {
       ),
     },
     {title: say('job.name'), cell: ({name}) => <span className={style['long']}>{name}</span>},
-    {
-      title: say('job.state'),
-      cell: ({state, reason}) => (
-        <>
-          <JobState state={state} />
-          {reason !== null && <div className="quiet">{waitingReason(reason, language)}</div>}
-        </>
-      ),
-    },
+    {title: say('job.state'), cell: (job) => <JobStatus job={job} />},
     {title: say('job.partition'), cell: ({partition}) => partition ?? '–'},
     {title: say('job.time'), nowrap: true, cell: timeOf},
   ];

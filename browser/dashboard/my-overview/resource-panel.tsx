@@ -3,6 +3,7 @@
 import type {ReactNode} from 'react';
 import {formatCount} from '../../../src/base/core/quantity.ts';
 import {getCapacity, type PartitionCapacity} from '../../shared/api/capacity.ts';
+import {useOnJobEvent} from '../../shared/jobs/job-list.tsx';
 import {type Column, DataTable} from '../../shared/kit/data-table.tsx';
 import {EmptyState, Panel} from '../../shared/kit/panel.tsx';
 import {ResourceView} from '../../shared/kit/resource-view.tsx';
@@ -14,6 +15,7 @@ import {waitText} from './wait-text.ts';
 export function ResourcePanel(): ReactNode {
   const say = useSay();
   const resource = useResource(getCapacity(), 30);
+  useOnJobEvent(resource.again);
   return (
     <Panel title={say('mine.resources')} flush>
       <ResourceView resource={resource} lines={3}>

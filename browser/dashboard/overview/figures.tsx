@@ -1,9 +1,11 @@
 // The key figures of the overview: fault tolerance, reachable controllers, the VIP owner and Slurm's load.
 
 import type {ReactNode} from 'react';
+import {listNodes} from '../../shared/api/jobs.ts';
 import type {Status} from '../../shared/api/status.ts';
 import {LevelSign} from '../../shared/kit/level-mark.tsx';
 import {bestTolerance, Pips} from '../../shared/kit/pips.tsx';
+import {useResource} from '../../shared/resource/use-resource.ts';
 import {useSay} from '../../shared/words/use-words.tsx';
 import style from './figures.module.css';
 
@@ -39,9 +41,9 @@ export function Figures({status}: {readonly status: Status}): ReactNode {
 
 function SlurmFigures({status}: {readonly status: Status}): ReactNode {
   const say = useSay();
-  const {nodesTotal, nodesDown, jobsRunning, jobsPending, gpusUsed, gpusTotal} =
-    status.services['slurm']?.facts ?? noFacts;
-  const known = typeof nodesTotal === 'number' && typeof nodesDown === 'number';
+  const {jobsRunning, jobsPending, gpusUsed, gpusTotal} = status.services['slurm']?.facts ?? noFacts;
+  const {value, failure} = useResource(listNodes('', 0, 0), 10);
+  const nodes = failure === null ? value : null;
   return (
     <>
       <Figure
@@ -52,7 +54,7 @@ function SlurmFigures({status}: {readonly status: Status}): ReactNode {
             : undefined
         }
       >
-        {known ? say('glance.nodes-of', {up: nodesTotal - nodesDown, total: nodesTotal}) : say('frame.not-known')}
+        {nodes === null ? say('frame.not-known') : say('glance.nodes-of', {up: nodes.available, total: nodes.total})}
       </Figure>
       <Figure
         title={say('glance.jobs')}

@@ -2,8 +2,6 @@
 // tab.
 
 const key = 'hpcha:submission';
-/** Older versions stored the script under this key, without an owner. */
-const formerKey = 'hpcha:script';
 
 export type Draft = {
   readonly script: string;
@@ -20,7 +18,6 @@ date
 `;
 
 export function readDraft(): Draft {
-  window.sessionStorage.removeItem(formerKey);
   const kept = window.sessionStorage.getItem(key);
   return kept === null ? {script: example, fields: {}} : JSON.parse(kept);
 }

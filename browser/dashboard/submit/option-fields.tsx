@@ -2,79 +2,71 @@
 
 import {NativeSelect, TextInput} from '@mantine/core';
 import type {ReactNode} from 'react';
-import {useState} from 'react';
-import type {SubmitOptions} from '../../shared/api/jobs.ts';
+import {conflictsOf, type FormField} from '../../../src/base/core/slurm/submit-form.ts';
 import {listPartitions} from '../../shared/api/jobs.ts';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {useSay} from '../../shared/words/use-words.tsx';
+import {FileChooser} from '../files/file-chooser.tsx';
+import type {Draft} from './draft.ts';
 import style from './option-fields.module.css';
 
-const texts = ['name', 'partition', 'nodes', 'memory', 'timeLimit'] as const;
-const numbers = ['tasks', 'cpusPerTask'] as const;
-export const optionNames: readonly string[] = [...texts, ...numbers];
-
-type OptionFieldsProps = {
-  /** The saved values, by field name. */
-  readonly typed: Readonly<Record<string, string>>;
+type OptionFieldsProps = Draft & {
+  readonly change: (fields: Draft['fields']) => void;
   /** Returns a field's error, if any. */
   readonly faultAt: (name: string) => string | undefined;
 };
 
-export function OptionFields({typed, faultAt}: OptionFieldsProps): ReactNode {
+export function OptionFields({fields, script, change, faultAt}: OptionFieldsProps): ReactNode {
   const say = useSay();
+  const partitions = useResource(listPartitions()).value ?? [];
+  const conflicts = conflictsOf(trimmed(fields), script);
+  const field = (name: FormField) => {
+    const conflict = conflicts.find((each) => each.field === name);
+    return {
+      name,
+      label: say(`submit.field.${name}`),
+      description: conflict && say('submit.overrides', conflict),
+      inputWrapperOrder: ['label' as const, 'input' as const, 'description' as const, 'error' as const],
+      value: fields[name] ?? '',
+      onChange: (event: {currentTarget: {value: string}}) => change({...fields, [name]: event.currentTarget.value}),
+      error: faultAt(name),
+      spellCheck: false,
+    };
+  };
   const wide = style['wide'] ?? '';
-  const field = (name: string) => ({name, defaultValue: typed[name] ?? '', error: faultAt(name), spellCheck: false});
+  const partition = fields['partition'] ?? '';
+  // The partitions load after the page, and the saved choice must survive until then.
+  const isListed = partition === '' || partitions.some(({name}) => name === partition);
   return (
     <div className={style['fields']}>
-      <TextInput {...field('name')} label={say('submit.name')} maxLength={256} className={wide} />
-      <PartitionField typed={typed['partition'] ?? ''} fault={faultAt('partition')} />
-      <TextInput {...field('nodes')} label={say('submit.nodes')} inputMode="numeric" />
-      <TextInput {...field('tasks')} label={say('submit.tasks')} inputMode="numeric" />
-      <TextInput {...field('cpusPerTask')} label={say('submit.cpus')} inputMode="numeric" />
-      <TextInput {...field('memory')} label={say('submit.memory')} description={say('submit.memory-rule')} />
-      <TextInput
-        {...field('timeLimit')}
-        label={say('submit.time')}
-        description={say('submit.time-rule')}
+      <TextInput {...field('name')} maxLength={256} className={wide} />
+      <NativeSelect
+        {...field('partition')}
         className={wide}
+        data={[
+          {value: '', label: say('submit.partition-default')},
+          ...(isListed ? [] : [{value: partition, label: partition}]),
+          ...partitions.map(({name, up}) => ({value: name, label: name, disabled: !up})),
+        ]}
+      />
+      <TextInput {...field('nodes')} inputMode="numeric" />
+      <TextInput {...field('tasks')} inputMode="numeric" />
+      <TextInput {...field('cpusPerTask')} inputMode="numeric" />
+      <TextInput {...field('gpus')} inputMode="numeric" />
+      <TextInput {...field('memory')} placeholder={say('submit.memory-rule')} />
+      <TextInput {...field('array')} placeholder={say('submit.array-rule')} />
+      <TextInput {...field('timeLimit')} placeholder={say('submit.time-rule')} className={wide} />
+      <TextInput
+        {...field('workDir')}
+        className={wide}
+        rightSection={
+          <FileChooser kind="folder" start={fields['workDir']} choose={(workDir) => change({...fields, workDir})} />
+        }
       />
     </div>
   );
 }
 
-function PartitionField({typed, fault}: {readonly typed: string; readonly fault: string | undefined}): ReactNode {
-  const say = useSay();
-  const partitions = useResource(listPartitions()).value ?? [];
-  const [chosen, setChosen] = useState(typed);
-  // The partitions load after the page, and the saved choice must survive until then.
-  const isListed = chosen === '' || partitions.some(({name}) => name === chosen);
-  return (
-    <NativeSelect
-      name="partition"
-      label={say('submit.partition')}
-      className={style['wide'] ?? ''}
-      error={fault}
-      value={chosen}
-      onChange={(event) => setChosen(event.currentTarget.value)}
-      data={[
-        {value: '', label: say('submit.partition-default')},
-        ...(isListed ? [] : [{value: chosen, label: chosen}]),
-        ...partitions.map(({name, up}) => ({value: name, label: name, disabled: !up})),
-      ]}
-    />
-  );
-}
-
-/** Reads the trimmed value of every field. */
-export function typedIn(form: HTMLFormElement): Readonly<Record<string, string>> {
-  const fields = new FormData(form);
-  return Object.fromEntries(optionNames.map((name) => [name, String(fields.get(name) ?? '').trim()]));
-}
-
-/** Returns only the fields that were filled in. The jobs API and sbatch validate them. */
-export function optionsOf(typed: Readonly<Record<string, string>>): SubmitOptions {
-  const filled = Object.entries(typed).filter(([, text]) => text !== '');
-  // A value that is not a number is sent as typed, so that the service can explain what it expects.
-  const isNumber = (name: string, text: string): boolean => numbers.some((one) => one === name) && /^\d+$/.test(text);
-  return Object.fromEntries(filled.map(([name, text]) => [name, isNumber(name, text) ? Number(text) : text]));
+export function trimmed(fields: Draft['fields']): Draft['fields'] {
+  return Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, value.trim()]));
 }

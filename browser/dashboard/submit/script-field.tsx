@@ -2,9 +2,13 @@
 
 import {Button, FileButton, Group, Textarea} from '@mantine/core';
 import type {KeyboardEvent, ReactNode} from 'react';
-import {useState} from 'react';
+import {useRef, useState} from 'react';
 import {formatBytes} from '../../../src/base/core/quantity.ts';
+import {readText} from '../../shared/api/file-contents.ts';
+import {FailureNote} from '../../shared/kit/failure-note.tsx';
+import {useMutation} from '../../shared/resource/use-mutation.ts';
 import {useSay} from '../../shared/words/use-words.tsx';
+import {FileChooser} from '../files/file-chooser.tsx';
 
 /** The default limit of slurmctld (max_script_size in slurm.conf). */
 const maxScriptBytes = 4 * 1024 * 1024;
@@ -17,12 +21,22 @@ type ScriptFieldProps = {
 
 export function ScriptField({script, fault, change}: ScriptFieldProps): ReactNode {
   const say = useSay();
-  const [tooLarge, setTooLarge] = useState(false);
+  const [fileFault, setFileFault] = useState<string | null>(null);
+  const {failure, order} = useMutation();
+  const resetInput = useRef<() => void>(null);
   const choose = async (file: File | null): Promise<void> => {
     if (file === null) return;
-    setTooLarge(file.size > maxScriptBytes);
+    setFileFault(file.size > maxScriptBytes ? say('submit.too-large', {limit: formatBytes(maxScriptBytes)}) : null);
     if (file.size <= maxScriptBytes) change(await file.text());
+    // A browser reports no change if the same file is chosen again.
+    resetInput.current?.();
   };
+  const load = (path: string): Promise<void> =>
+    order(readText(path, 'start'), ({text, isWhole, isUtf8}) => {
+      const isUsable = text !== null && isWhole && isUtf8;
+      setFileFault(isUsable ? null : say('submit.not-loaded', {path}));
+      if (isUsable) change(text);
+    });
   const press = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
     // During IME composition, Enter commits a syllable that is not yet in the script.
     if (event.nativeEvent.isComposing) return;
@@ -33,9 +47,12 @@ export function ScriptField({script, fault, change}: ScriptFieldProps): ReactNod
       <Textarea
         label={say('submit.script')}
         description={say('submit.script-rule')}
-        error={tooLarge ? say('submit.too-large', {limit: formatBytes(maxScriptBytes)}) : fault}
+        error={fileFault ?? fault}
         value={script}
-        onChange={(event) => change(event.currentTarget.value)}
+        onChange={(event) => {
+          setFileFault(null);
+          change(event.currentTarget.value);
+        }}
         onKeyDown={press}
         rows={20}
         spellCheck={false}
@@ -52,15 +69,19 @@ export function ScriptField({script, fault, change}: ScriptFieldProps): ReactNod
         }}
       />
       <Group justify="space-between" mt="xs">
-        <FileButton onChange={(file) => void choose(file)}>
-          {(props) => (
-            <Button {...props} variant="default" size="xs">
-              {say('submit.choose')}
-            </Button>
-          )}
-        </FileButton>
+        <Group gap="xs">
+          <FileButton resetRef={resetInput} onChange={(file) => void choose(file)}>
+            {(props) => (
+              <Button {...props} variant="default" size="xs">
+                {say('submit.choose')}
+              </Button>
+            )}
+          </FileButton>
+          <FileChooser kind="file" choose={(path) => void load(path)} />
+        </Group>
         <span className="quiet">{say('submit.keys')}</span>
       </Group>
+      {failure !== null && <FailureNote failure={failure} />}
     </>
   );
 }

@@ -1,73 +1,104 @@
-// The page for submitting a job, with a typed or uploaded script and the most common options.
+// The page for submitting a job, with a typed or uploaded script, or a copy of a job, and the most common options.
 
 import {Button} from '@mantine/core';
 import type {FormEvent, ReactNode} from 'react';
-import {useRef, useState} from 'react';
-import {submitJob} from '../../shared/api/jobs.ts';
-import {FailureNote, Note} from '../../shared/kit/failure-note.tsx';
+import {useState} from 'react';
+import {conflictsOf, formFields} from '../../../src/base/core/slurm/submit-form.ts';
+import {getDraft, submitJob} from '../../shared/api/jobs.ts';
+import {Note} from '../../shared/kit/failure-note.tsx';
 import {fieldFaults} from '../../shared/kit/field-faults.ts';
 import {PageHead} from '../../shared/kit/page-head.tsx';
 import {Panel} from '../../shared/kit/panel.tsx';
-import {useMutation} from '../../shared/resource/use-mutation.ts';
+import {ResourceView} from '../../shared/kit/resource-view.tsx';
+import {useResource} from '../../shared/resource/use-resource.ts';
 import {useRoute} from '../../shared/route/router.tsx';
 import {useSession} from '../../shared/session/use-session.tsx';
 import {useSay} from '../../shared/words/use-words.tsx';
-import {readDraft, writeDraft} from './draft.ts';
-import {OptionFields, optionNames, optionsOf, typedIn} from './option-fields.tsx';
+import {ConflictDialog} from './conflict-dialog.tsx';
+import {type Draft, readDraft, writeDraft} from './draft.ts';
+import {DraftNotes} from './draft-notes.tsx';
+import {OptionFields, trimmed} from './option-fields.tsx';
 import {ScriptField} from './script-field.tsx';
 import style from './submit-page.module.css';
+import {SubmissionFailure, useSubmission} from './use-submission.tsx';
 
 export function SubmitPage(): ReactNode {
   const say = useSay();
-  const {go} = useRoute();
   const {account} = useSession();
-  const [before] = useState(readDraft);
-  const [script, setScript] = useState(before.script);
-  const form = useRef<HTMLFormElement>(null);
-  const latest = useRef(before.script);
-  const {busy, failure, order} = useMutation();
-  const [fault, setFault] = useState<string | null>(null);
-
+  // The form removes the job from the address at the first edit, so that a reload keeps the edit.
+  const [query] = useState(useRoute().query);
+  const job = query.get('job');
+  const copy = useResource(job === null ? null : getDraft(job, query.get('tasks') === 'failed'));
   if (account.unix === null) return <Note level="warning">{say('profile.no-unix')}</Note>;
+  return (
+    <>
+      <PageHead title={say('submit.title')} lead={say('submit.lead')} />
+      {job === null ? (
+        <SubmitForm />
+      ) : (
+        <ResourceView resource={copy}>
+          {(draft) => (
+            <>
+              <DraftNotes draft={draft} />
+              <SubmitForm copy={draft} />
+            </>
+          )}
+        </ResourceView>
+      )}
+    </>
+  );
+}
 
-  const faults = fieldFaults(failure, optionNames);
-  const keep = (): void => {
-    if (form.current !== null) writeDraft({script: latest.current, fields: typedIn(form.current)});
+function SubmitForm({copy}: {readonly copy?: Draft}): ReactNode {
+  const say = useSay();
+  const {go, query} = useRoute();
+  const [draft, setDraft] = useState(() => copy ?? readDraft());
+  const [lacksShebang, setLacksShebang] = useState(false);
+  const [isAsking, setAsking] = useState(false);
+  const {busy, failure, submit} = useSubmission();
+  const faults = fieldFaults(failure, formFields);
+  const conflicts = conflictsOf(trimmed(draft.fields), draft.script);
+
+  const change = (changed: Partial<Draft>): void => {
+    const next = {script: draft.script, fields: draft.fields, ...changed};
+    setDraft(next);
+    writeDraft(next);
+    if (query.has('job')) go('submit', {replace: true});
   };
-  const submit = async (event: FormEvent<HTMLFormElement>): Promise<void> => {
+  const send = (fields: Draft['fields']): void => {
+    setAsking(false);
+    change({fields});
+    void submit(submitJob({script: draft.script, fields: trimmed(fields)}), ({id}) => go(`jobs/${id}`));
+  };
+  const check = (event: FormEvent): void => {
     event.preventDefault();
-    const options = optionsOf(typedIn(event.currentTarget));
-    if (!script.startsWith('#!')) {
-      setFault(say('submit.no-shebang'));
-      return;
-    }
-    setFault(null);
-    await order(submitJob(script.replaceAll('\r\n', '\n'), options), ({id}) => go(`jobs/${encodeURIComponent(id)}`));
+    setLacksShebang(!draft.script.startsWith('#!'));
+    if (!draft.script.startsWith('#!')) return;
+    if (conflicts.length > 0) setAsking(true);
+    else send(draft.fields);
   };
 
   return (
     <>
-      <PageHead title={say('submit.title')} lead={say('submit.lead')} />
-      <form ref={form} className={style['columns']} onSubmit={(event) => void submit(event)} onChange={keep} noValidate>
+      <form className={style['columns']} onSubmit={check} noValidate>
         <Panel title={say('submit.script')}>
           <ScriptField
-            script={script}
-            fault={fault}
-            change={(next) => {
-              latest.current = next;
-              setScript(next);
-              keep();
-            }}
+            script={draft.script}
+            fault={lacksShebang ? say('submit.no-shebang') : null}
+            change={(script) => change({script})}
           />
         </Panel>
         <Panel title={say('submit.options')}>
-          <OptionFields typed={before.fields} faultAt={faults.at} />
-          {faults.rest !== null && <FailureNote failure={faults.rest} />}
+          <OptionFields {...draft} change={(fields) => change({fields})} faultAt={faults.at} />
+          <SubmissionFailure failure={faults.rest} />
           <Button type="submit" loading={busy} mt="md" fullWidth>
             {say('submit.button')}
           </Button>
         </Panel>
       </form>
+      {isAsking && (
+        <ConflictDialog conflicts={conflicts} fields={draft.fields} send={send} close={() => setAsking(false)} />
+      )}
     </>
   );
 }

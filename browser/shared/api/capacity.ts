@@ -30,7 +30,7 @@ export type PartitionCapacity = z.infer<typeof partitionCapacity>;
 export type DiskUsage = z.infer<typeof diskUsage>;
 
 export function getCapacity(): ApiRequest<readonly PartitionCapacity[]> {
-  return {path: '/api/jobs/capacity', schema: z.array(partitionCapacity), seconds: 30};
+  return {path: '/api/jobs/capacity', whenChanged: '?fresh=true', schema: z.array(partitionCapacity), seconds: 30};
 }
 
 export function getDiskUsage(): ApiRequest<DiskUsage> {

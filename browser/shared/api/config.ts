@@ -24,17 +24,3 @@ export function configRows(value: unknown, key = ''): readonly ConfigRow[] {
   }
   return [{key, value: value === null || value === undefined ? '–' : String(value)}];
 }
-
-export type ComputeNode = {readonly hostname: string; readonly address: string};
-
-/** Returns the compute nodes listed in the configuration. */
-export function computeNodes(config: unknown): readonly ComputeNode[] {
-  const nodes = isRecord(config) ? config['nodes'] : undefined;
-  const list = isRecord(nodes) ? nodes['compute_nodes'] : undefined;
-  if (!Array.isArray(list)) return [];
-  return list.flatMap((one: unknown) =>
-    isRecord(one) && typeof one['hostname'] === 'string'
-      ? [{hostname: one['hostname'], address: typeof one['ip_address'] === 'string' ? one['ip_address'] : ''}]
-      : [],
-  );
-}

@@ -1,12 +1,25 @@
 // The jobs API.
 
 import * as z from 'zod/mini';
+import {optionsOfFields} from '../../../src/base/core/slurm/submit-form.ts';
 import {parseJobId} from '../../../src/base/core/slurm-job.ts';
 import type {ApiRequest} from './call-api.ts';
-import {ignoredBody, maybe, object, record, string, timestamp} from './schema.ts';
+import {ignoredBody, maybe, object, record, type Schema, string, timestamp} from './schema.ts';
 
 export const phases = ['waiting', 'running', 'ended'] as const;
 export type JobPhase = (typeof phases)[number];
+
+const arrayOutcome = object({
+  state: string,
+  phase: z.enum(phases),
+  exitCode: maybe(z.number()),
+  signal: maybe(z.number()),
+  hasRun: z.boolean(),
+  count: z.number(),
+  tasks: string,
+});
+
+export type ArrayOutcome = z.infer<typeof arrayOutcome>;
 
 export const job = object({
   id: string,
@@ -19,6 +32,8 @@ export const job = object({
   state: string,
   phase: z.enum(phases),
   reason: maybe(string),
+  dependency: maybe(string),
+  gpus: z._default(z.number(), 0),
   nodes: maybe(z.number()),
   cpus: maybe(z.number()),
   memory: maybe(string),
@@ -34,6 +49,8 @@ export const job = object({
   stdout: maybe(string),
   stderr: maybe(string),
   comment: maybe(string),
+  /** Only a job that stands for a whole array has this. */
+  array: maybe(object({outcomes: z.array(arrayOutcome), isPartial: z.boolean()})),
 });
 
 export type Job = z.infer<typeof job>;
@@ -46,6 +63,14 @@ export function pendingHetJobId({id, phase}: Job): string | null {
   const parsed = parseJobId(id);
   return phase === 'waiting' && parsed?.part.kind === 'component' ? parsed.job : null;
 }
+
+/** An array can be held or released as long as one of its tasks is pending. */
+export function hasPendingPart({phase, array}: Job): boolean {
+  return phase === 'waiting' || (array?.outcomes.some((outcome) => outcome.phase === 'waiting') ?? false);
+}
+
+/** This is longer than the service waits for a command of Slurm, so that the page can name what did not respond. */
+const slurmSeconds = 45;
 
 const jobPage = object({
   jobs: z.array(job),
@@ -88,7 +113,7 @@ const outputTail = object({
 });
 
 export type JobFilter = {
-  readonly phase: JobPhase | 'all';
+  readonly phase: JobPhase | 'all' | 'failed';
   readonly name: string;
   /** `me`, `all` or a Unix account. Other users' jobs require the operator role. */
   readonly user: string;
@@ -103,15 +128,50 @@ export function listJobs(filter: JobFilter): ApiRequest<JobPage> {
     offset: String(filter.offset),
     limit: String(filter.limit),
     days: String(filter.days),
+    groupArrays: 'true',
   });
-  if (filter.phase !== 'all') query.set('phase', filter.phase);
+  if (filter.phase === 'failed') query.set('onlyFailed', 'true');
+  else if (filter.phase !== 'all') query.set('phase', filter.phase);
   if (filter.name !== '') query.set('name', filter.name);
   if (filter.user !== 'me') query.set('user', filter.user);
-  return {path: `/api/jobs?${query}`, whenChanged: '&fresh=true', schema: jobPage, seconds: 30};
+  return {path: `/api/jobs?${query}`, whenChanged: '&fresh=true', schema: jobPage, seconds: slurmSeconds};
 }
 
 export function getJob(id: string): ApiRequest<Job> {
-  return {path: `/api/jobs/${encodeURIComponent(id)}`, whenChanged: '?fresh=true', schema: job};
+  return {path: `/api/jobs/${encodeURIComponent(id)}`, whenChanged: '?fresh=true', schema: job, seconds: slurmSeconds};
+}
+
+function getPart<T>(id: string, part: string, schema: Schema<T>): ApiRequest<T> {
+  return {path: `/api/jobs/${encodeURIComponent(id)}/${part}`, schema, seconds: slurmSeconds};
+}
+
+export function getScript(id: string): ApiRequest<{readonly script: string}> {
+  return getPart(id, 'script', object({script: string}));
+}
+
+const measured = maybe(z.number());
+const jobUsage = object({
+  cpuSeconds: measured,
+  memoryBytes: measured,
+  requestedMemoryBytes: measured,
+  gpuPercent: measured,
+});
+export type JobUsage = z.infer<typeof jobUsage>;
+
+export function getJobUsage(id: string): ApiRequest<JobUsage> {
+  return getPart(id, 'usage', jobUsage);
+}
+
+const draft = object({
+  script: string,
+  fields: record(string),
+  origin: z.enum(['portal', 'shell', 'unknown']),
+  arguments: maybe(string),
+});
+export type JobDraft = z.infer<typeof draft>;
+
+export function getDraft(id: string, onlyFailed: boolean): ApiRequest<JobDraft> {
+  return getPart(id, `draft?onlyFailed=${onlyFailed}`, draft);
 }
 
 export function getStatistics(): ApiRequest<z.infer<typeof statistics>> {
@@ -122,12 +182,23 @@ export function listPartitions(): ApiRequest<readonly z.infer<typeof partition>[
   return {path: '/api/jobs/partitions', schema: z.array(partition)};
 }
 
-const nodeState = object({name: string, state: string, reason: maybe(string)});
+const share = object({used: z.number(), total: z.number()});
+const computeNode = object({
+  name: string,
+  state: string,
+  reason: maybe(string),
+  partitions: z.array(string),
+  cpus: share,
+  memoryMiB: share,
+  gpus: share,
+});
+const nodePage = object({nodes: z.array(computeNode), matching: z.number(), total: z.number(), available: z.number()});
 
-export type NodeState = z.infer<typeof nodeState>;
+export type ComputeNode = z.infer<typeof computeNode>;
 
-export function listNodeStates(): ApiRequest<readonly NodeState[]> {
-  return {path: '/api/jobs/nodes', schema: z.array(nodeState)};
+export function listNodes(search: string, offset: number, limit: number): ApiRequest<z.infer<typeof nodePage>> {
+  const query = new URLSearchParams({search, offset: String(offset), limit: String(limit)});
+  return {path: `/api/jobs/nodes/page?${query}`, schema: nodePage};
 }
 
 export type JobControl = 'cancel' | 'hold' | 'release' | 'requeue' | 'limit';
@@ -157,18 +228,9 @@ export function getOutput(
   return {path: `/api/jobs/${encodeURIComponent(id)}/output?${query}`, schema: outputTail};
 }
 
-export type SubmitOptions = {
-  readonly name?: string;
-  readonly partition?: string;
-  readonly nodes?: string;
-  readonly tasks?: number;
-  readonly cpusPerTask?: number;
-  readonly memory?: string;
-  readonly timeLimit?: string;
-};
-
-export function submitJob(script: string, options: SubmitOptions): ApiRequest<{readonly id: string}> {
-  return {path: '/api/jobs', method: 'POST', body: {script, options}, schema: object({id: string}), seconds: 60};
+export function submitJob({script, fields}: Pick<JobDraft, 'script' | 'fields'>): ApiRequest<{readonly id: string}> {
+  const body = {script, options: optionsOfFields(fields)};
+  return {path: '/api/jobs', method: 'POST', body, schema: object({id: string}), seconds: 60};
 }
 
 const usage = object({user: string, jobs: z.number(), cpus: z.number(), gpus: z.number()});

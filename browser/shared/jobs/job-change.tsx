@@ -1,12 +1,13 @@
 // Lets a job's owner requeue it or change its limits.
 
 import {Button, Group, Stack, TextInput} from '@mantine/core';
-import {type ReactNode, useState} from 'react';
+import {type FormEvent, type ReactNode, useState} from 'react';
 import {callApi} from '../api/call-api.ts';
 import type {Failure} from '../api/failure.ts';
 import {controlJob, type Job} from '../api/jobs.ts';
 import {Dialog} from '../kit/dialog.tsx';
 import {FailureNote} from '../kit/failure-note.tsx';
+import {fieldFaults} from '../kit/field-faults.ts';
 import {useSay} from '../words/use-words.tsx';
 
 type JobChangeProps = {readonly job: Job; readonly order: 'requeue' | 'limit'; readonly done: () => void};
@@ -15,7 +16,10 @@ export function JobChange({job, order, done}: JobChangeProps): ReactNode {
   const say = useSay();
   const [open, setOpen] = useState(false);
   const [failure, setFailure] = useState<Failure | null>(null);
-  const send = async (form: FormData): Promise<void> => {
+  const faults = fieldFaults(failure, ['timeLimit', 'partition']);
+  const send = async (event: FormEvent<HTMLFormElement>): Promise<void> => {
+    event.preventDefault();
+    const form = new FormData(event.currentTarget);
     const response = await callApi(
       controlJob(job.id, order, Object.fromEntries([...form].filter(([, value]) => value !== ''))),
     );
@@ -30,16 +34,27 @@ export function JobChange({job, order, done}: JobChangeProps): ReactNode {
       </Button>
       {open && (
         <Dialog title={say(`job.${order}`)} close={() => setOpen(false)}>
-          <form action={send}>
+          <form onSubmit={(event) => void send(event)}>
             <Stack>
               <p>{say(`job.${order}-note`)}</p>
               {order === 'limit' && (
-                <TextInput name="timeLimit" label={say('job.time-limit')} placeholder="2h" data-autofocus />
+                <TextInput
+                  name="timeLimit"
+                  label={say('job.time-limit')}
+                  placeholder="2h"
+                  error={faults.at('timeLimit')}
+                  data-autofocus
+                />
               )}
               {order === 'limit' && job.phase === 'waiting' && (
-                <TextInput name="partition" label={say('job.partition')} placeholder={job.partition ?? ''} />
+                <TextInput
+                  name="partition"
+                  label={say('job.partition')}
+                  placeholder={job.partition ?? ''}
+                  error={faults.at('partition')}
+                />
               )}
-              {failure !== null && <FailureNote failure={failure} />}
+              {faults.rest !== null && <FailureNote failure={faults.rest} />}
               <Group justify="flex-end">
                 <Button type="submit">{say(`job.${order}`)}</Button>
               </Group>

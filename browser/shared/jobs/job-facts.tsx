@@ -2,22 +2,18 @@
 
 import type {ReactNode} from 'react';
 import {formatSeconds} from '../../../src/base/core/quantity.ts';
-import {waitingReason} from '../../../src/base/text/job-reasons.ts';
 import type {Job} from '../api/jobs.ts';
 import type {TextId} from '../words/catalogue.ts';
 import {useSay, useWords} from '../words/use-words.tsx';
 import style from './job-facts.module.css';
 import {jobTime, momentText} from './job-table.tsx';
+import {exitCodeText, reasonText, resultOf} from './job-words.ts';
 
 export function JobFacts({job}: {readonly job: Job}): ReactNode {
   const say = useSay();
   const {language} = useWords();
-  const exit =
-    job.exitCode === null
-      ? null
-      : job.signal === null
-        ? String(job.exitCode)
-        : say('job.exit-signal', {code: job.exitCode, signal: job.signal});
+  const result = resultOf(job);
+  const exit = result && exitCodeText(result, say);
   const pairs: readonly (readonly [TextId, ReactNode])[] = [
     ['job.user', job.user],
     ['job.account', job.account],
@@ -25,10 +21,11 @@ export function JobFacts({job}: {readonly job: Job}): ReactNode {
     ['job.nodes', job.nodeList ?? job.nodes],
     ['job.cpus', job.cpus],
     ['job.memory', job.memory],
+    ['job.gpus', job.gpus || null],
     job.phase === 'waiting'
       ? ['job.time-limit', job.timeLimitSeconds === null ? null : formatSeconds(job.timeLimitSeconds * 1000)]
       : ['job.time', jobTime(job, (elapsed, limit) => say('job.time-of', {elapsed, limit}))],
-    ['job.reason', job.phase === 'waiting' && job.reason !== null ? waitingReason(job.reason, language) : null],
+    ['job.reason', reasonText(job, say, language)],
     ['job.submitted', job.submittedAt === null ? null : momentText(job.submittedAt)],
     [
       job.phase === 'waiting' ? 'job.expected' : 'job.started',

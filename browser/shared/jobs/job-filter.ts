@@ -2,7 +2,7 @@
 
 import {useEffect, useRef, useState} from 'react';
 import {unixNamePattern} from '../../../src/base/core/unix-name.ts';
-import type {JobFilter, JobPhase} from '../api/jobs.ts';
+import type {JobFilter} from '../api/jobs.ts';
 import {phases} from '../api/jobs.ts';
 import {useRoute} from '../route/router.tsx';
 
@@ -12,8 +12,10 @@ export const pageSize = 50;
  */
 export const dayChoices = [7, 30, 90, 365] as const;
 
+export const phaseChoices = ['all', ...phases, 'failed'] as const;
+
 export type JobListView = {
-  readonly phase: JobPhase | 'all';
+  readonly phase: (typeof phaseChoices)[number];
   readonly name: string;
   /** A Unix account. An empty string selects all users, if the list includes other users. */
   readonly user: string;
@@ -26,7 +28,7 @@ export type JobListView = {
 export function parseListView(query: URLSearchParams): JobListView {
   const page = Number(query.get('page'));
   return {
-    phase: phases.find((phase) => phase === query.get('phase')) ?? 'all',
+    phase: phaseChoices.find((phase) => phase === query.get('phase')) ?? 'all',
     name: (query.get('name') ?? '').slice(0, 256),
     user: (query.get('user') ?? '').slice(0, 32),
     days: dayChoices.find((days) => String(days) === query.get('days')) ?? dayChoices[0],

@@ -5,7 +5,7 @@ import type {ReactNode} from 'react';
 import {useEffect} from 'react';
 import {formatCount} from '../../../src/base/core/quantity.ts';
 import type {Job, JobPage} from '../api/jobs.ts';
-import {listJobs, phases} from '../api/jobs.ts';
+import {listJobs} from '../api/jobs.ts';
 import {ChoiceRow} from '../kit/choice-row.tsx';
 import {Note} from '../kit/failure-note.tsx';
 import {PageHead} from '../kit/page-head.tsx';
@@ -20,12 +20,11 @@ import {
   isAccount,
   type JobListState,
   pageSize,
+  phaseChoices,
   useDebouncedText,
   useJobListState,
 } from './job-filter.ts';
 import {JobTable} from './job-table.tsx';
-
-const choices = ['all', ...phases] as const;
 
 type JobListProps = {
   readonly whose: 'mine' | 'all';
@@ -100,12 +99,12 @@ function Filters({
       )}
       <ChoiceRow
         label={say('jobs.phase')}
-        options={choices}
+        options={phaseChoices}
         word={(one) => say(one === 'all' ? 'frame.all' : `jobs.${one}`)}
         chosen={shown.phase}
         choose={(phase) => show({phase})}
       />
-      {(shown.phase === 'all' || shown.phase === 'ended') && (
+      {shown.phase !== 'waiting' && shown.phase !== 'running' && (
         <NativeSelect
           aria-label={say('jobs.days')}
           value={String(shown.days)}

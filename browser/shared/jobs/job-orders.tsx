@@ -7,7 +7,7 @@ import {isHeld} from '../../../src/base/core/slurm-job.ts';
 import {callApi} from '../api/call-api.ts';
 import type {Failure} from '../api/failure.ts';
 import type {Job, JobControl} from '../api/jobs.ts';
-import {controlJob, pendingHetJobId} from '../api/jobs.ts';
+import {controlJob, hasPendingPart, pendingHetJobId} from '../api/jobs.ts';
 import {FailureNote} from '../kit/failure-note.tsx';
 import {useSay} from '../words/use-words.tsx';
 import {JobChange} from './job-change.tsx';
@@ -35,8 +35,10 @@ export function JobOrders({job, done, small}: JobOrdersProps): ReactNode {
     <>
       <Group gap="xs" justify="flex-end" wrap={small === true ? 'nowrap' : 'wrap'}>
         {small !== true && <JobChange job={job} order="limit" done={done} />}
-        {small !== true && job.phase === 'running' && <JobChange job={job} order="requeue" done={done} />}
-        {job.phase === 'waiting' && (
+        {small !== true && job.phase === 'running' && job.array === null && (
+          <JobChange job={job} order="requeue" done={done} />
+        )}
+        {hasPendingPart(job) && (
           <Button
             variant="default"
             size={size}
@@ -58,6 +60,7 @@ export function JobOrders({job, done, small}: JobOrdersProps): ReactNode {
         closeButtonProps={{'aria-label': say('frame.close')}}
       >
         <p>{say('job.cancel-ask', {id: whole ?? job.id, name: job.name})}</p>
+        {job.array !== null && <p>{say('array.cancel-all')}</p>}
         {whole !== null && <p>{say('job.whole')}</p>}
         <Group justify="flex-end" mt="md">
           <Button variant="default" onClick={() => setAsking(false)}>

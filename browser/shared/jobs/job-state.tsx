@@ -2,9 +2,13 @@
 
 import type {ReactNode} from 'react';
 import type {FindingLevel} from '../../../src/base/core/level.ts';
+import {formatCount} from '../../../src/base/core/quantity.ts';
+import type {Job} from '../api/jobs.ts';
 import {LevelMark} from '../kit/level-mark.tsx';
 import {textIfAny} from '../words/catalogue.ts';
-import {useWords} from '../words/use-words.tsx';
+import {useSay, useWords} from '../words/use-words.tsx';
+import {countTasks} from './job-failure.tsx';
+import {exitText, reasonText, resultOf} from './job-words.ts';
 
 const levels: Readonly<Record<string, FindingLevel>> = {
   COMPLETED: 'ok',
@@ -15,12 +19,42 @@ const levels: Readonly<Record<string, FindingLevel>> = {
   TIMEOUT: 'warning',
   CANCELLED: 'warning',
   DEADLINE: 'warning',
+  PREEMPTED: 'warning',
   GONE: 'unknown',
+  UNKNOWN: 'unknown',
 };
+
+export function jobStateLevel(state: string): FindingLevel {
+  return levels[state] ?? 'info';
+}
 
 export function JobState({state}: {readonly state: string}): ReactNode {
   const {language} = useWords();
-  return <LevelMark level={levels[state] ?? 'info'} word={jobStateWord(state, language)} />;
+  return <LevelMark level={jobStateLevel(state)} word={jobStateWord(state, language)} />;
+}
+
+/** The state, and below it the counts of an array, the pending reason or the exit code. */
+export function JobStatus({job}: {readonly job: Job}): ReactNode {
+  const say = useSay();
+  const {language} = useWords();
+  const result = resultOf(job);
+  return (
+    <div>
+      <JobState state={job.state} />
+      <div className="quiet">{job.array !== null && <TaskCounts array={job.array} />}</div>
+      <div className="quiet">{reasonText(job, say, language) ?? (result && exitText(result, say))}</div>
+    </div>
+  );
+}
+
+export function TaskCounts({array: {outcomes, isPartial}}: {readonly array: NonNullable<Job['array']>}): ReactNode {
+  const say = useSay();
+  const {language} = useWords();
+  const counts = [...new Set(outcomes.map(({state}) => state))].map((state) => {
+    const count = formatCount(countTasks(outcomes.filter((outcome) => outcome.state === state)));
+    return say('array.in-state', {count, state: jobStateWord(state, language)});
+  });
+  return `(${[...counts, ...(isPartial ? [say('array.incomplete')] : [])].join(', ')})`;
 }
 
 /** States without a translation are shown as Slurm names them. */

@@ -2,13 +2,12 @@
 
 import type {ReactNode} from 'react';
 import {formatMoment, formatSeconds} from '../../../src/base/core/quantity.ts';
-import {waitingReason} from '../../../src/base/text/job-reasons.ts';
 import type {Job} from '../api/jobs.ts';
 import {localOffset} from '../events/local-time.ts';
 import {type Column, DataTable} from '../kit/data-table.tsx';
 import {Link} from '../route/router.tsx';
-import {useSay, useWords} from '../words/use-words.tsx';
-import {JobState} from './job-state.tsx';
+import {useSay} from '../words/use-words.tsx';
+import {JobStatus} from './job-state.tsx';
 import style from './job-table.module.css';
 
 type JobTableProps = {
@@ -31,7 +30,7 @@ export function JobTable({jobs, withUser, actions}: JobTableProps): ReactNode {
     },
     {title: say('job.name'), cell: ({name}) => name},
     ...(withUser === true ? [{title: say('job.user'), cell: ({user}: Job) => user}] : []),
-    {title: say('job.state'), cell: (job) => <StateCell job={job} />},
+    {title: say('job.state'), cell: (job) => <JobStatus job={job} />},
     {title: say('job.partition'), cell: ({partition}) => partition ?? '–'},
     {title: say('job.cpus'), cell: ({cpus}) => cpus ?? '–'},
     {
@@ -43,21 +42,6 @@ export function JobTable({jobs, withUser, actions}: JobTableProps): ReactNode {
     ...(actions === undefined ? [] : [{title: say('actions.title'), buttons: true, cell: actions}]),
   ];
   return <DataTable columns={columns} rows={jobs} keyOf={({id}) => id} />;
-}
-
-function StateCell({job: {state, reason, phase}}: {readonly job: Job}): ReactNode {
-  const {language} = useWords();
-  return (
-    <>
-      <JobState state={state} />
-      {reason !== null && phase === 'waiting' && (
-        <span className="quiet" title={waitingReason(reason, language)}>
-          {' '}
-          {reason}
-        </span>
-      )}
-    </>
-  );
 }
 
 /** Slurm counts whole seconds, and reports 0 for a pending job. */

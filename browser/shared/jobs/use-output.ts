@@ -6,7 +6,7 @@ import type {Failure} from '../api/failure.ts';
 import type {Job, OutputStream, OutputTail} from '../api/jobs.ts';
 import {getOutput} from '../api/jobs.ts';
 
-const firstBytes = 64 * 1024;
+const chunkBytes = 64 * 1024;
 const keptCharacters = 256 * 1024;
 const everyMs = 3000;
 
@@ -20,7 +20,11 @@ export function useOutput(job: Job, stream: OutputStream): Output {
   const look = useCallback(
     async (signal: AbortSignal) => {
       const before = latest.current;
-      const response = await callApi({...getOutput(job.id, stream, before?.to ?? null, firstBytes), signal});
+      const read = (from: number | null) => callApi({...getOutput(job.id, stream, from, chunkBytes), signal});
+      const next = await read(before?.to ?? null);
+      // If the output grows faster than it is fetched, the middle is skipped.
+      const isBehind = next.kind === 'ok' && next.value.size - next.value.from > chunkBytes;
+      const response = isBehind ? await read(null) : next;
       if (signal.aborted) return;
       setFailure(response.kind === 'failed' ? response.failure : null);
       if (response.kind === 'ok') setTail(joined(before, response.value));
@@ -43,7 +47,7 @@ export function useOutput(job: Job, stream: OutputStream): Output {
   return {tail, failure, again: () => setRound((count) => count + 1)};
 }
 
-/** Starts over if the file has been rewritten. */
+/** Starts over if the file has been rewritten, or a part of it was skipped. */
 function joined(before: OutputTail | null, next: OutputTail): OutputTail {
   if (before === null || next.from !== before.to || next.path !== before.path) return next;
   const text = (before.text + next.text).slice(-keptCharacters);

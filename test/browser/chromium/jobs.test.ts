@@ -26,14 +26,14 @@ describe.runIf(canBrowse)('the pages of jobs', () => {
     const {page} = await at.visit('mina', '/jobs');
     await row(page, 'sweep').getByRole('button', {name: 'Hold'}).click();
     await row(page, 'sweep').getByRole('button', {name: 'Release'}).waitFor();
-    await page.getByRole('link', {name: '116_[1-4%1]'}).click();
-    await page.getByRole('heading', {name: 'Job 116_[1-4%1]'}).waitFor();
+    await page.getByRole('link', {name: '116', exact: true}).click();
+    await page.getByRole('heading', {name: 'Job 116'}).waitFor();
     await page.reload();
     await page.getByRole('button', {name: 'Release'}).click();
     await page.getByRole('button', {name: 'Hold'}).waitFor();
     await page.getByRole('button', {name: 'Cancel', exact: true}).click();
     await confirm(page);
-    await page.getByText('cancelled', {exact: true}).waitFor();
+    await page.getByText('4 cancelled').waitFor();
     expect(at.site.slurm.jobs().find(({name}) => name === 'sweep')?.state).toBe('CANCELLED');
   });
 
@@ -56,11 +56,11 @@ describe.runIf(canBrowse)('the pages of jobs', () => {
     await row(page, 'sweep').waitFor({state: 'detached'});
     await row(page, 'oscar').waitFor();
     await page.getByRole('searchbox', {name: 'Filter by user'}).fill('');
-    await page.getByRole('link', {name: '116_[1-4%1]'}).click();
-    await page.getByRole('heading', {name: 'Job 116_[1-4%1]'}).waitFor();
+    await page.getByRole('link', {name: '116', exact: true}).click();
+    await page.getByRole('heading', {name: 'Job 116'}).waitFor();
     await page.getByRole('button', {name: /Hold/}).click();
     await page.waitForURL(/actions\/slurm-job/);
-    expect(new URL(page.url()).searchParams.get('job')).toBe('116_[1-4%1]');
+    expect(new URL(page.url()).searchParams.get('job')).toBe('116');
   });
 
   it('say how far back they search, and go further', async () => {

@@ -39,6 +39,10 @@ const clock = (seconds: number): string => {
 const elapsed = (job: SlurmJob): number =>
   job.startedAt === null ? 0 : Math.floor((job.endedAt ?? Date.now() / 1000) - job.startedAt);
 
+const resources = ({cpus, memory, gpus}: SlurmJob): string =>
+  `cpu=${cpus}${memory === '0' ? '' : `,mem=${memory}`},node=1${gpus === undefined ? '' : `,gres/gpu=${gpus}`}`;
+const holds = (condition: string): boolean => existsSync(path.join(folder, condition));
+
 /** Columns of squeue(1) and sacct(1) by their names there. */
 const columns: Readonly<Record<string, (job: SlurmJob) => string | number>> = {
   JobArrayID: ({id}) => id,
@@ -55,7 +59,11 @@ const columns: Readonly<Record<string, (job: SlurmJob) => string | number>> = {
   NNodes: () => 1,
   NumCPUs: ({cpus}) => cpus,
   NCPUS: ({cpus}) => cpus,
-  MinMemory: ({memory}) => memory,
+  MinMemory: ({memory, memoryPerCpu}) => memoryPerCpu ?? memory,
+  'tres-alloc': resources,
+  ReqTRES: resources,
+  Dependency: ({dependency}) => dependency ?? '(null)',
+  TRESUsageInTot: ({id, usage}) => (id.includes('.') ? (usage ?? '') : ''),
   ReqMem: ({memory}) => memory,
   NodeList: ({startedAt}) => (startedAt === null ? '' : 'node001'),
   TimeLimit: ({timeLimit}) => timeLimit,
@@ -68,8 +76,8 @@ const columns: Readonly<Record<string, (job: SlurmJob) => string | number>> = {
   Start: ({startedAt}) => startedAt ?? 'Unknown',
   EndTime: ({endedAt}) => endedAt ?? 'N/A',
   End: ({endedAt}) => endedAt ?? 'Unknown',
-  exit_code: ({exitCode}) => exitCode * 256,
-  ExitCode: ({exitCode}) => `${exitCode}:0`,
+  exit_code: ({exitCode, signal = 0}) => exitCode * 256 + signal,
+  ExitCode: ({exitCode, signal = 0}) => `${exitCode}:${signal}`,
   WorkDir: ({workDir}) => workDir,
   STDOUT: ({output}) => output,
   STDERR: ({output}) => output,
@@ -79,10 +87,10 @@ const columns: Readonly<Record<string, (job: SlurmJob) => string | number>> = {
   Comment: () => '',
   Name: ({name}) => name,
   JobName: ({name}) => name,
-  AllocTRES: ({cpus, startedAt}) => (startedAt === null ? '' : `cpu=${cpus}`),
+  AllocTRES: (job) => (job.startedAt === null ? '' : resources(job)),
   Eligible: ({submittedAt}) => submittedAt,
   Suspended: () => '00:00:00',
-  TotalCPU: (job) => clock(elapsed(job)),
+  TotalCPU: (job) => clock(job.id.includes('.') ? 0 : elapsed(job)),
   TimelimitRaw: () => 120,
 };
 
@@ -113,7 +121,7 @@ const filtered = (jobs: readonly SlurmJob[]): SlurmJob[] =>
       (option('user') ?? job.user) === job.user &&
       (option('partition') ?? job.partition) === job.partition &&
       (option('states') !== 'PENDING' || job.state === 'PENDING') &&
-      (option('jobs') === undefined || named([job], option('jobs') ?? '').length > 0),
+      (option('jobs') ?? baseOf(job.id)).split(',').some((id) => named([job], id).length > 0),
   );
 
 /** Tasks of an array that waits, `16_[1-4%1]`: one row each where `--array` is given. */
@@ -144,10 +152,20 @@ function squeue(): void {
 }
 
 function sacct(): void {
+  if (holds('sacct-down')) fail('Problem talking to the database: Connection refused');
+  if (holds('old-sacct') && option('format')?.includes('StdOut')) fail('Invalid field requested: "StdOut"');
+  if (words.includes('--batch-script')) {
+    for (const {id, script} of filtered(read()))
+      process.stdout.write(`Batch Script for ${id}\n${'-'.repeat(80)}\n${script}\n`);
+    return;
+  }
   const mark = option('delimiter') ?? '|';
   const days = Number(/now-(\d+)days/.exec(option('starttime') ?? '')?.[1] ?? 10_000);
   const since = Date.now() / 1000 - days * 86_400;
-  for (const job of filtered(read()).filter(({endedAt}) => (endedAt ?? Date.now()) >= since)) {
+  const jobs = filtered(read()).filter(({endedAt}) => (endedAt ?? Date.now()) >= since);
+  const hasStep = ({usage, endedAt}: SlurmJob) => usage !== undefined && endedAt !== null;
+  const steps = words.includes('--allocations') ? [] : jobs.filter(hasStep);
+  for (const job of [...jobs, ...steps.map((step) => ({...step, id: `${step.id}.batch`}))]) {
     const row = (option('format') ?? '').split(',').map((column) => {
       return `${columns[column]?.(job) ?? fail(`the tests' Slurm has no column ${column}`)}${mark}`;
     });
@@ -160,6 +178,7 @@ function sbatch(): void {
   const given = (name: string): string | undefined =>
     option(name) ?? new RegExp(`^#SBATCH\\s+--${name}[= ](.+)$`, 'm').exec(script)?.[1]?.trim();
   if ((given('partition') ?? 'main') !== 'main') fail(`invalid partition specified: ${given('partition')}`);
+  if (words.includes('--test-only')) return;
   const id = String(Math.max(0, ...read().map((job) => Number(baseOf(job.id)))) + 1);
   const array = given('array');
   const workDir = given('chdir') ?? '/tmp';
@@ -206,7 +225,11 @@ function scontrol(): void {
     process.stdout.write(`PrivateData = ${existsSync(hidden) ? readFileSync(hidden, 'utf8') : 'none'}\n`);
   } else if (verb === 'hold') order(id, () => ({reason: 'JobHeldUser'}));
   else if (verb === 'release') order(id, () => ({reason: 'Priority'}));
-  else fail(`the tests' Slurm does not know ${words.join(' ')}`);
+  else if (verb === 'update') order(id.replace('JobId=', ''), () => ({timeLimit: words[2]?.split('=')[1] ?? ''}));
+  else if (verb === 'write') {
+    const job = named(read(), words[2] ?? '').find(({forgotten}) => !forgotten);
+    process.stdout.write(job?.script ?? fail('job script retrieval failed: Invalid job id specified'));
+  } else fail(`the tests' Slurm does not know ${words.join(' ')}`);
 }
 
 const node: Readonly<Record<string, string>> = {
@@ -221,8 +244,9 @@ const node: Readonly<Record<string, string>> = {
 };
 
 function sinfo(): void {
-  const values = words.includes('--Node') ? node : partition;
-  process.stdout.write(`${marked((column) => values[column])}\n`);
+  const nodes = holds('nodes.json') ? JSON.parse(readFileSync(path.join(folder, 'nodes.json'), 'utf8')) : [{}];
+  const rows = words.includes('--Node') ? nodes.map((own: object) => ({...node, ...own})) : [partition];
+  for (const values of rows) process.stdout.write(`${marked((column) => values[column])}\n`);
 }
 
 const commands: Readonly<Record<string, () => void>> = {
@@ -231,11 +255,12 @@ const commands: Readonly<Record<string, () => void>> = {
   sbatch,
   scontrol,
   sinfo,
+  sstat: () => {
+    for (const {rawId, usage = ''} of filtered(read())) process.stdout.write(`${rawId}.batch|${usage}\n`);
+  },
   scancel: () =>
-    order(words.at(-1) ?? '', () => ({
-      state: 'CANCELLED',
-      reason: 'None',
-      endedAt: Math.floor(Date.now() / 1000),
-    })),
+    order(words.at(-1) ?? '', ({endedAt}) =>
+      endedAt === null ? {state: 'CANCELLED', reason: 'None', endedAt: Math.floor(Date.now() / 1000)} : {},
+    ),
 };
 (commands[command] ?? (() => fail('there is no such command')))();

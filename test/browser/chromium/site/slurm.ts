@@ -1,6 +1,6 @@
 // A Slurm for browser tests: jobs as files in a folder, and the commands that read and write them. Services run them as they run the real ones.
 
-import {chmodSync, mkdirSync, readdirSync, readFileSync, writeFileSync} from 'node:fs';
+import {chmodSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
 import path from 'node:path';
 
 export type SlurmJob = {
@@ -23,6 +23,13 @@ export type SlurmJob = {
   readonly expectedAt?: number;
   readonly endedAt: number | null;
   readonly exitCode: number;
+  readonly signal?: number;
+  /** The value of --mem-per-cpu, which squeue prints as MinMemory. */
+  readonly memoryPerCpu?: string;
+  readonly gpus?: number;
+  readonly dependency?: string;
+  /** The TRESUsageInTot of the batch step. */
+  readonly usage?: string;
   readonly workDir: string;
   /** Path or pattern. */
   readonly output: string;
@@ -38,6 +45,10 @@ export type Slurm = {
   readonly jobs: () => readonly SlurmJob[];
   /** Adds a job, or changes the one of that id; what is left out is as of an ordinary job that waits. */
   readonly put: (job: Partial<SlurmJob> & Pick<SlurmJob, 'id'>) => void;
+  /** `sacct-down`: slurmdbd is unreachable. `old-sacct`: sacct has no output paths, as before Slurm 24.05. */
+  readonly set: (condition: 'sacct-down' | 'old-sacct', holds: boolean) => void;
+  /** Replaces the only node. The keys are sinfo's columns. */
+  readonly setNodes: (nodes: readonly Readonly<Record<string, string>>[]) => void;
 };
 
 /** `home`: where a user's jobs work. */
@@ -48,7 +59,7 @@ export function makeSlurm(folder: string, home: (user: string) => string): Slurm
   // Whoever submits writes a file here.
   chmodSync(jobs, 0o777);
   const program = path.join(import.meta.dirname, 'slurm-command.ts');
-  for (const command of ['squeue', 'sacct', 'sinfo', 'sbatch', 'scancel', 'scontrol']) {
+  for (const command of ['squeue', 'sacct', 'sinfo', 'sbatch', 'scancel', 'scontrol', 'sstat']) {
     const file = path.join(bin, command);
     writeFileSync(file, `#!/bin/sh\numask 0\nexec ${process.execPath} ${program} ${folder} ${command} "$@"\n`);
     chmodSync(file, 0o755);
@@ -58,6 +69,9 @@ export function makeSlurm(folder: string, home: (user: string) => string): Slurm
   return {
     bin,
     jobs: all,
+    set: (condition, holds) =>
+      holds ? writeFileSync(path.join(folder, condition), '') : rmSync(path.join(folder, condition), {force: true}),
+    setNodes: (nodes) => writeFileSync(path.join(folder, 'nodes.json'), JSON.stringify(nodes)),
     put: (given) => {
       const rawId = given.id.split(/[_+]/)[0] ?? '';
       const before = all().find(({id}) => id === given.id);
@@ -116,7 +130,7 @@ export function someJobs(slurm: Slurm): void {
     startedAt: now - minutes * 30,
   });
   slurm.put({id: '48', name: 'relax-bulk', reason: 'Resources', submittedAt: now - 240, expectedAt: now + 2 * 3600});
-  slurm.put({id: '47', name: 'train-unet', ...running(26)});
+  slurm.put({id: '47', name: 'train-unet', ...running(26), gpus: 1, usage: 'cpu=00:39:10,mem=3300M,gres/gpuutil=87'});
   slurm.put({id: '46', name: 'train-unet', user: 'oscar', ...running(88)});
   slurm.put({id: '45', name: 'post', ...ended(140, 'COMPLETED')});
   slurm.put({id: '44', name: 'md-300K', ...ended(190, 'FAILED', 1)});
