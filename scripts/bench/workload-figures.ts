@@ -1,5 +1,5 @@
-// `npm run bench -- --workload`: job submission, the memory of our services, the jobs page, `report` and `exec`. It
-// fills the lab with jobs and with accounting rows that are not replicated, so the lab is useless afterwards.
+// `npm run bench -- --workload`: job submission, the memory of our services, the pages of jobs, `report` and `exec`.
+// It fills the lab with jobs and with accounting rows that are not replicated, so the lab is useless afterwards.
 
 import {existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
@@ -15,6 +15,7 @@ import {loadAccountingSql} from '../../test/long/support/accounting-rows.ts';
 import {offerPackages} from '../../test/long/support/offer-packages.ts';
 import {fakeRunner} from '../../test/support/slurm-runner.ts';
 import {runOnHost} from '../run-on-host.ts';
+import {arrayFigure} from './array-figure.ts';
 import {run, sshOptions} from './command-figures.ts';
 import {buildBaseline, keyFigure} from './screen-figures.ts';
 import {measureInterleaved, quantile, row} from './table.ts';
@@ -203,6 +204,7 @@ export const workloadFigures: Readonly<Record<string, (lab: Lab) => Promise<void
   memory: memoryFigure,
   sbatch: submitFigure,
   exec: execFigure,
+  array: arrayFigure,
   jobs: jobsPageFigures,
   report: reportFigures,
 };

@@ -104,6 +104,7 @@ export const coverage: Readonly<Record<string, Coverage>> = {
   'web-acme': {minutes: 7, subjects: ['portal']},
   'web-browser': {minutes: 7, subjects: ['pages', 'portal']},
   'web-failover': {minutes: 7, subjects: ['portal', 'pages'], also: ['vip', 'redis']},
+  'web-jobs': {minutes: 12, subjects: ['portal', 'pages'], also: ['slurm']},
   'web-security': {minutes: 8, subjects: ['portal', 'signIn']},
   'web-visit': {minutes: 5, subjects: ['portal', 'selfTest'], leavesLabIntact: true},
   'web-work': {minutes: 5, subjects: ['portal'], also: ['pages'], leavesLabIntact: true},
