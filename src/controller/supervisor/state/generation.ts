@@ -70,3 +70,26 @@ export function generationsToKeep(generations: readonly Generation[]): readonly 
   ]);
   return sorted.filter((generation) => kept.has(generation));
 }
+
+const minHistoryBytes = 256 * 1024 ** 2;
+
+/**
+ * Leaves out the generations whose own packs would make the history larger than both the head and 256 MiB. The newest
+ * one always stays.
+ */
+export function withinHistoryLimit(
+  sorted: readonly Generation[],
+  head: Generation,
+  sizeOf: (pack: string) => number,
+): readonly Generation[] {
+  const bytesOf = (packs: readonly string[]): number => packs.reduce((sum, id) => sum + sizeOf(id), 0);
+  const counted = new Set(packsOf(head));
+  let freeBytes = Math.max(minHistoryBytes, bytesOf(packsOf(head)));
+  return sorted.filter((generation, index) => {
+    const own = packsOf(generation).filter((id) => !counted.has(id));
+    if (index > 0 && bytesOf(own) > Math.max(0, freeBytes)) return false;
+    freeBytes -= bytesOf(own);
+    for (const id of own) counted.add(id);
+    return true;
+  });
+}

@@ -10,6 +10,7 @@ import {
   newestFirst,
   packsOf,
   parseGeneration,
+  withinHistoryLimit,
 } from '../state/generation.ts';
 import {type Pack, packIdOf} from '../state/pack.ts';
 import type {System} from '../system/system.ts';
@@ -17,12 +18,16 @@ import type {System} from '../system/system.ts';
 /** A pack arrives before the generation that names it. */
 export const unnamedPackLifetimeMs = 120_000;
 
+type PackFile = {readonly size: number; readonly mtimeMs: number};
+
 /** The newest generation that a term captured on this host, whether or not it reached a majority. */
 export type Tail = {readonly generation: Generation; readonly ageMs: number};
 
 export class LocalStore {
   readonly #system: System;
   readonly directory: string;
+  /** Under load there are thousands of packs that are still too new to be deleted. */
+  #packFiles = new Map<string, PackFile | null>();
 
   static async open(system: System, directory: string): Promise<LocalStore> {
     await system.files.mkdir(directory, {recursive: true, mode: 0o755});
@@ -80,16 +85,26 @@ export class LocalStore {
   /** `head` was the last saved generation at `headReadAt` (milliseconds since 1970) or later. */
   async prune(head: Generation, headReadAt: number): Promise<void> {
     const all = await this.generations();
-    const kept = generationsToKeep(all);
+    const files = new Map<string, PackFile | null>();
+    for (const id of await this.packIds()) files.set(id, this.#packFiles.get(id) ?? (await this.#statPack(id)));
+    this.#packFiles = files;
+    const kept = withinHistoryLimit(generationsToKeep(all), head, (id) => files.get(id)?.size ?? 0);
     for (const generation of all.filter((each) => !kept.includes(each)))
       await this.#system.files.rm(this.#generationPath(generation));
     const tails = (await this.tails()).map(({generation}) => generation);
     const named = new Set([head, ...kept, ...tails].flatMap(packsOf));
-    for (const id of [...(await this.packIds())].filter((each) => !named.has(each))) {
-      const path = `${this.directory}/packs/${id}`;
-      const writtenAt = (await unlessMissing(this.#system.files.stat(path)))?.mtimeMs ?? headReadAt;
-      if (headReadAt - writtenAt > unnamedPackLifetimeMs) await this.#system.files.rm(path, {force: true});
+    const isOld = (file: PackFile | null): boolean =>
+      file !== null && headReadAt - file.mtimeMs > unnamedPackLifetimeMs;
+    for (const [id, file] of files) {
+      // The pack may have been written again since its time was read.
+      if (!named.has(id) && isOld(file) && isOld(await this.#statPack(id)))
+        await this.#system.files.rm(`${this.directory}/packs/${id}`, {force: true});
     }
+  }
+
+  async #statPack(id: string): Promise<PackFile | null> {
+    const stats = await unlessMissing(this.#system.files.stat(`${this.directory}/packs/${id}`));
+    return stats && {size: stats.size, mtimeMs: stats.mtimeMs};
   }
 
   #generationPath(generation: Generation): string {
