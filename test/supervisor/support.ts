@@ -10,6 +10,7 @@ import type {ClusterAccess} from '../../src/controller/supervisor/cluster-access
 import type {Entry, Etcd} from '../../src/controller/supervisor/lease/etcd.ts';
 import {HeldLease} from '../../src/controller/supervisor/lease/held-lease.ts';
 import {jobIdRangeOf} from '../../src/controller/supervisor/state/job-ids.ts';
+import {ReadyDirectory} from '../../src/controller/supervisor/state/ready-directory.ts';
 import {LocalStore} from '../../src/controller/supervisor/store/local-store.ts';
 import {Replicas} from '../../src/controller/supervisor/store/replicas.ts';
 import {handleStoreRequest} from '../../src/controller/supervisor/store/server.ts';
@@ -115,7 +116,11 @@ export async function threeHosts() {
       etcd,
       replicas: new Replicas(linux, stores[index], http, peers),
     };
-    return {...(access as ClusterAccess), live: join(root, host, 'state')};
+    return {
+      ...(access as ClusterAccess),
+      live: join(root, host, 'state'),
+      ready: new ReadyDirectory(linux, join(root, host, 'ready')),
+    };
   });
   return {a, b, c, down, etcd, faults, expireLeases};
 }
@@ -124,7 +129,14 @@ export async function beginTerm(host, holdsMessages = false) {
   const lease = await HeldLease.acquire(linux, host.etcd, host.settings.host, 4);
   // Its renewals would otherwise go on during other tests of this worker.
   onTestFinished(() => lease.release());
-  const prepared = await prepareState(linux, host.replicas, lease.inheritedHead, host.live, jobIdRangeOf(''));
+  const prepared = await prepareState(
+    linux,
+    host.replicas,
+    lease.inheritedHead,
+    host.live,
+    jobIdRangeOf(''),
+    host.ready,
+  );
   const saver = new StateSaver(linux, host.replicas, lease, host.live, prepared, holdsMessages);
   await saver.beginTerm([]);
   return {lease, prepared, saver, save: (isFinal = false) => saver.save({thorough: true, isFinal})};

@@ -7,6 +7,8 @@ export const leasePaths = {
   data: dataDirectory,
   /** StateSaveLocation. It exists only on the host that runs slurmctld. */
   liveState: `${dataDirectory}/state`,
+  /** The job directories that a standby keeps ready. */
+  readyState: `${dataDirectory}/state.ready`,
   /** The library that is preloaded into slurmctld. /run does not allow executable files. */
   hook: `${dataDirectory}/slurmctld-hook.so`,
   etcdData: '/var/lib/hpcha-etcd',

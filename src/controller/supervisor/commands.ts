@@ -1,5 +1,5 @@
 // `hpcha-tui slurm-ha COMMAND`: what systemd and the steps of plans run on a controller
-// (docs/slurm-failover.md#commands-on-a-controller).
+// (docs/development/slurm-supervisor.md#commands-on-a-controller).
 
 import {dirname} from 'node:path';
 import {leasePaths, supervisorCommand} from '../../base/core/slurm-lease.ts';

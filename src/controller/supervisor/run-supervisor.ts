@@ -4,6 +4,7 @@
 import type {SupervisorProblem, SupervisorStatus} from '../../base/core/facts/slurm-lease.ts';
 import {leasePaths, leaseSeconds, maxDiskFaultSeconds} from '../../base/core/slurm-lease.ts';
 import {refreshDaemonConf} from './active/daemon-conf.ts';
+import {deleteRetiredJobs, retireState} from './active/prepare-state.ts';
 import {RegistrationWatch} from './active/registration.ts';
 import {runTerm} from './active/term.ts';
 import {type ClusterAccess, openClusterAccess} from './cluster-access.ts';
@@ -11,6 +12,7 @@ import {type DiskFault, watchDisk} from './disk-watch.ts';
 import {HeldLease} from './lease/held-lease.ts';
 import {readControlRecords, readLeaseRecords} from './lease/records.ts';
 import {createChangeLogger, errorText, pause, repeatUntil, terminationSignal} from './runtime.ts';
+import {ReadyDirectory} from './state/ready-directory.ts';
 import type {System} from './system/system.ts';
 
 const pollMs = 400;
@@ -46,8 +48,21 @@ export async function runSupervisor(system: System): Promise<number> {
     system.log(`cannot write the configuration of slurmctld: ${errorText(thrown)}`),
   );
 
+  // A power failure leaves the directory of the last term behind.
+  await retireState(system, leasePaths.liveState).catch((thrown: unknown) =>
+    system.log(`cannot move the last state directory away: ${errorText(thrown)}`),
+  );
+
   void repeatUntil(system, stop)('look for an active slurmctld', pollMs, async () => {
     if (!hasSeenService && (await isHolderServing(access))) hasSeenService = true;
+  });
+
+  const ready = new ReadyDirectory(system, leasePaths.readyState);
+  void repeatUntil(system, stop)('keep the job directories ready', 5000, async () => {
+    await deleteRetiredJobs(system, leasePaths.liveState);
+    const {head} = await readControlRecords(access.etcd);
+    if (head !== null && status.role === 'standby')
+      await ready.follow(head, (id) => access.replicas.local.readPack(id));
   });
 
   const registration = new RegistrationWatch();
@@ -67,6 +82,7 @@ export async function runSupervisor(system: System): Promise<number> {
         report,
         registration,
         diskFault,
+        ready,
         isFailover: hasSeenService,
       });
       if (failure !== null) system.log(`this host gave up the lease: ${failure.detail}`);

@@ -1,8 +1,9 @@
 // Tests which compute nodes a controller can reach on slurmd's port: this controller, or a standby through its store.
 
+import {mapConcurrently} from '../../base/core/concurrency.ts';
 import type {SupervisorStatus} from '../../base/core/facts/slurm-lease.ts';
 import {leasePaths, leasePorts, maxStatusAgeSeconds} from '../../base/core/slurm-lease.ts';
-import {mapConcurrently, unlessMissing} from './files.ts';
+import {unlessMissing} from './files.ts';
 import type {HttpClient, System} from './system/system.ts';
 
 /** Resolves to those of the addresses that accept no connection. */
@@ -15,9 +16,8 @@ const connectTimeoutMs = 2000;
 
 /** slurmd logs an error for each of these empty connections, so this must not run while nothing has changed. */
 export async function unreachableFromHere(system: System, addresses: readonly string[]): Promise<readonly string[]> {
-  const accepted = await mapConcurrently(addresses, 2048, (each) =>
-    system.acceptsConnection(each, 6818, connectTimeoutMs),
-  );
+  const connect = (address: string): Promise<boolean> => system.acceptsConnection(address, 6818, connectTimeoutMs);
+  const accepted = await mapConcurrently(addresses, connect, 2048);
   return addresses.filter((_, index) => !accepted[index]);
 }
 

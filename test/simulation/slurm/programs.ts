@@ -16,6 +16,7 @@ function query(host: Host, respond: (daemon: Slurmctld) => Output): Promise<stri
 
 function scontrol(daemon: Slurmctld, [command, first]: readonly string[]): Output {
   if (command === 'ping') return `Slurmctld(primary) at ${daemon.host.name} is UP`;
+  if (command === '--all') return 'PartitionName=normal State=UP';
   if (command === 'show') return `NEXT_JOB_ID             = ${daemon.nextJobId}`;
   if (command === 'requeue')
     return new Promise((_, reject) => {

@@ -31,15 +31,18 @@ export function daemonConfText(slurmConf: string, host: string, address: string)
 
 /** Writes the file where it is out of date, and returns its text. */
 export async function refreshDaemonConf(system: System, settings: SupervisorSettings): Promise<string> {
-  const path = daemonConfPath(settings);
   const text = daemonConfText(
     await system.files.readFile(settings.slurmConf, 'utf8'),
     settings.host,
     ownAddress(settings),
   );
-  if ((await unlessMissing(system.files.readFile(path, 'utf8'))) !== text) {
-    await system.files.writeFile(`${path}.new`, text, {mode: 0o644});
-    await system.files.rename(`${path}.new`, path);
-  }
+  await writeDaemonConf(system, settings, text);
   return text;
+}
+
+export async function writeDaemonConf(system: System, settings: SupervisorSettings, text: string): Promise<void> {
+  const path = daemonConfPath(settings);
+  if ((await unlessMissing(system.files.readFile(path, 'utf8'))) === text) return;
+  await system.files.writeFile(`${path}.new`, text, {mode: 0o644});
+  await system.files.rename(`${path}.new`, path);
 }

@@ -2,7 +2,7 @@
 // ends.
 
 import type {SupervisorProblem} from '../../../base/core/facts/slurm-lease.ts';
-import {slurmLines, slurmValue} from '../../../base/core/slurm-conf.ts';
+import {slurmGlobals, slurmValue} from '../../../base/core/slurm-conf.ts';
 import {leasePaths} from '../../../base/core/slurm-lease.ts';
 import {nameSuccessor, readLeaseRecords} from '../lease/records.ts';
 import {errorText, pause, repeatUntil} from '../runtime.ts';
@@ -10,11 +10,13 @@ import {unreachableFromHere} from '../slurmd-reach.ts';
 import type {System} from '../system/system.ts';
 import {accountingCheckMs, createAccountingGuard, hasQueuedRecords} from './accounting-connection.ts';
 import {createStandbyComparison, type Successor} from './better-standby.ts';
+import {recordClosedPartitions} from './closed-partitions.ts';
 import {refreshDaemonConf} from './daemon-conf.ts';
 import {undrainAfterDuplicateLaunch} from './duplicate-launch.ts';
 import type {NetworkGate} from './network-gate.ts';
 import {sweepNodes} from './node-sweep.ts';
 import {readRegistration} from './registration.ts';
+import {closeRunawayJobsTwice} from './runaway-jobs.ts';
 import {digestSlurmConf, forgetConfiguration} from './runtime-changes.ts';
 import {createCancellationSaver} from './save-cancellations.ts';
 import {saveAndRelease} from './save-loop.ts';
@@ -33,6 +35,7 @@ export type GuardContext = TermContext & {
   readonly confDigest: string;
   /** Why slurmctld runs without the hook. */
   readonly hookFault: string | null;
+  readonly followsOrderlyStop: boolean;
 };
 
 const gateRefreshMs = 700;
@@ -55,7 +58,7 @@ const reservationSeconds = 5;
 /** Resolves to what ended the term, after slurmctld has stopped; null after an orderly stop. */
 export async function serveUntilEnd(context: GuardContext): Promise<SupervisorProblem | null> {
   const {system, settings, etcd, lease, daemon, gate, saver, stop, report, registration, conf, hookFault} = context;
-  const clusterName = slurmValue(slurmLines(conf).flat(), 'ClusterName') ?? '';
+  const clusterName = slurmValue(slurmGlobals(conf), 'ClusterName') ?? '';
   const hasHook = hookFault === null;
   const ended = new AbortController();
   let saveError: string | null = null;
@@ -96,6 +99,16 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
   void repeat('check the connection to slurmdbd', accountingCheckMs, () =>
     guardAccounting(hasQueuedRecords(statistics)),
   );
+  const isAccountingCurrent = (): boolean => statistics !== '' && !hasQueuedRecords(statistics);
+  if (!context.followsOrderlyStop && slurmValue(slurmGlobals(conf), 'AccountingStorageHost') !== undefined)
+    closeRunawayJobsTwice(system, settings, isAccountingCurrent, ended.signal).catch((thrown: unknown) =>
+      system.log(`cannot close the runaway jobs: ${errorText(thrown)}`),
+    );
+  const recordPartitions = async (): Promise<void> =>
+    recordClosedPartitions(system, leasePaths.liveState, conf, await daemon.partitionStates());
+  void repeat('record the closed partitions', 10_000, async () => {
+    if (!isStopping) await recordPartitions();
+  });
   void repeat('undrain the nodes that refused a duplicate job', 10_000, async () => {
     if (!isStopping) await undrainAfterDuplicateLaunch(system, daemon);
   });
@@ -185,6 +198,8 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
     // In an orderly stop slurmctld first finishes what it is sending to clients and nodes.
     if (problem === null) void repeat('keep the gate open', gateRefreshMs, () => gate.openDuring(lease));
     else await gate.close();
+    if (problem === null)
+      await Promise.race([Promise.allSettled([recordPartitions()]), pause(system, 2000, ended.signal)]);
     const isFinal = await daemon.stop(stopPatienceMs[manner]);
     ended.abort();
     await saving;

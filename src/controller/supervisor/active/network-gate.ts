@@ -8,8 +8,8 @@
 // A paused virtual machine has a paused kernel too. For that case each connection to slurmd carries the term, and
 // compute nodes drop a term lower than one they have seen.
 
+import {mapConcurrently} from '../../../base/core/concurrency.ts';
 import {leasePaths, leasePorts} from '../../../base/core/slurm-lease.ts';
-import {mapConcurrently} from '../files.ts';
 import {type HeldLease, safetyMarginMs} from '../lease/held-lease.ts';
 import {nft} from '../nft.ts';
 import {errorText} from '../runtime.ts';
@@ -114,7 +114,7 @@ export async function installGate(system: System, term: number, account: SlurmAc
     async announceTerm() {
       const addresses = (await system.files.readFile(leasePaths.nodeAddresses, 'utf8')).split('\n').filter(Boolean);
       // The first packet is the whole message. Nothing listens on the port, so a refusal is the normal result.
-      await mapConcurrently(addresses, 256, (address) => system.acceptsConnection(address, leasePorts.fence, 200));
+      await mapConcurrently(addresses, (address) => system.acceptsConnection(address, leasePorts.fence, 200), 256);
     },
     refuseAccounting: (address, ms) =>
       nft(system, `add element ${table} refused_accounting { ${address} timeout ${ms}ms }`),

@@ -1,6 +1,6 @@
 // Builds the state directory from which a new term starts.
 //
-// Invariant: slurmctld starts only in a directory that was just made from the verified packs of the last saved
+// Invariant: slurmctld starts only in a directory that this process made from the verified packs of the last saved
 // generation, or from a newer tail of the same term. Whatever an earlier term left on this host is never used.
 
 import {unlessMissing} from '../files.ts';
@@ -11,6 +11,7 @@ import {idAfter, isIssuedSince, type JobIdRange, skipJobIds} from '../state/job-
 import type {JobPack} from '../state/job-packs.ts';
 import {jobIdOf, readJobStateHeader, withNextJobId} from '../state/job-state.ts';
 import {type JobFiles, readJobs} from '../state/lost-jobs.ts';
+import type {ReadyDirectory} from '../state/ready-directory.ts';
 import {unpackGeneration} from '../state/unpack.ts';
 import type {Replicas} from '../store/replicas.ts';
 import type {System} from '../system/system.ts';
@@ -32,18 +33,19 @@ export async function prepareState(
   head: Generation,
   directory: string,
   jobIds: JobIdRange,
+  ready: ReadyDirectory,
 ): Promise<PreparedState> {
   await retireState(system, directory);
   const tail = await replicas.newestTail(head);
   if (tail !== undefined) {
     try {
-      return await prepareFrom(system, replicas, tail, directory, jobIds);
+      return await prepareFrom(system, replicas, tail, directory, jobIds, ready);
     } catch (thrown) {
       system.log(`generation ${generationName(tail)} was never committed and is incomplete: ${errorText(thrown)}`);
       await system.files.rm(directory, {recursive: true, force: true});
     }
   }
-  return prepareFrom(system, replicas, head, directory, jobIds);
+  return prepareFrom(system, replicas, head, directory, jobIds, ready);
 }
 
 /** Keeps the directory as `*.previous` for diagnosis, so that a slurmctld started by hand cannot find it. */
@@ -53,14 +55,23 @@ export async function retireState(system: System, directory: string): Promise<vo
   await system.files.rename(directory, `${directory}.previous`);
 }
 
+/** The job directories of a former term can have gigabytes, and the packs have them too. */
+export async function deleteRetiredJobs(system: System, directory: string): Promise<void> {
+  const names = (await unlessMissing(system.files.readdir(`${directory}.previous`))) ?? [];
+  for (const name of names.filter((each) => each.startsWith('hash.')))
+    await system.files.rm(`${directory}.previous/${name}`, {recursive: true, force: true});
+}
+
 async function prepareFrom(
   system: System,
   replicas: Replicas,
   source: Generation,
   directory: string,
   jobIds: JobIdRange,
+  ready: ReadyDirectory,
 ): Promise<PreparedState> {
-  const jobPacks = await unpackGeneration(system, source, replicas.loadPack, directory);
+  const present = await ready.moveTo(directory, source);
+  const jobPacks = await unpackGeneration(system, source, replicas.loadPack, directory, present);
   if (source.statePack === null)
     return {source, jobPacks, jobIds, nextJobId: null, unsavedJobs: new Map(), accountedUntil: 0};
 

@@ -1,5 +1,6 @@
 // The slurmctld process, and the commands that the supervisor sends to it.
 
+import {parseRecords} from '../../../base/core/slurm/rows.ts';
 import type {SupervisorSettings} from '../../../base/core/slurm-lease.ts';
 import {HookChannel} from '../hook/hook-channel.ts';
 import {hookEnvironment} from '../hook/start-hook.ts';
@@ -35,6 +36,8 @@ export type Slurmctld = {
   reportedOnlyDuplicates(node: string): boolean;
   /** One line `ADDRESS STATE` for each node and partition. */
   nodeStates(which: 'all' | 'unresponsive'): Promise<string>;
+  /** One line `NAME|STATE` for each partition. */
+  partitionStates(): Promise<string>;
   /** Unlike RESUME, this leaves a node that is also down as it is. */
   undrain(hostlist: string): Promise<void>;
 };
@@ -139,6 +142,12 @@ export function startSlurmctld(
     reportedOnlyDuplicates: duplicates.reportedOnlyDuplicates,
     nodeStates: (which) =>
       query('sinfo', '--noheader', '--all', '--Node', '--format=%o %t', ...(which === 'all' ? [] : ['--dead'])),
+    async partitionStates() {
+      const output = await query('scontrol', '--all', '--oneliner', 'show', 'partition');
+      return parseRecords(output, ['PartitionName', 'State'])
+        .map(({PartitionName, State}) => `${PartitionName}|${State}`)
+        .join('\n');
+    },
     async undrain(hostlist) {
       await query('scontrol', 'update', `NodeName=${hostlist}`, 'State=UNDRAIN');
     },

@@ -14,9 +14,11 @@ import {DamagedStateError} from '../state/damage.ts';
 import {generationName} from '../state/generation.ts';
 import {jobIdRangeOf} from '../state/job-ids.ts';
 import {keepLostJobs} from '../state/lost-jobs.ts';
+import type {ReadyDirectory} from '../state/ready-directory.ts';
 import type {System} from '../system/system.ts';
 import {accountingCheckMs, createAccountingGuard} from './accounting-connection.ts';
-import {refreshDaemonConf} from './daemon-conf.ts';
+import {withClosedPartitions} from './closed-partitions.ts';
+import {refreshDaemonConf, writeDaemonConf} from './daemon-conf.ts';
 import {serveUntilEnd} from './guard.ts';
 import {installGate, type NetworkGate} from './network-gate.ts';
 import {type PreparedState, prepareState, retireState} from './prepare-state.ts';
@@ -32,6 +34,7 @@ export type TermContext = ClusterAccess & {
   readonly report: (status: SupervisorStatus) => void;
   readonly registration: RegistrationWatch;
   readonly diskFault: DiskWatch;
+  readonly ready: ReadyDirectory;
   /** A slurmctld has served since this supervisor started. */
   readonly isFailover: boolean;
 };
@@ -57,7 +60,7 @@ export async function runTerm(context: TermContext): Promise<SupervisorProblem |
       readSlurmAccount(system),
     ]);
     const [prepared, hasAccounting, loadFault] = await Promise.all([
-      prepareState(system, replicas, head, leasePaths.liveState, jobIdRangeOf(conf)),
+      prepareState(system, replicas, head, leasePaths.liveState, jobIdRangeOf(conf), context.ready),
       isAccountingUsable(system, settings),
       installHook(system, settings),
     ]);
@@ -66,8 +69,11 @@ export async function runTerm(context: TermContext): Promise<SupervisorProblem |
     const term = prepared.source.term + 1;
     system.log(`term ${term}: starting slurmctld from generation ${generationName(prepared.source)}`);
     const keepsRuntimeChanges = await prepareRecovery(system, leasePaths.liveState, confDigest, context.isFailover);
-    if (!keepsRuntimeChanges)
-      system.log('the partitions are taken from slurm.conf, without changes made with scontrol');
+    if (!keepsRuntimeChanges) {
+      system.log('the partitions are taken from slurm.conf, and those that were closed with scontrol stay closed');
+      // The guard writes the plain file again as soon as slurmctld has started.
+      await writeDaemonConf(system, settings, await withClosedPartitions(system, leasePaths.liveState, conf));
+    }
     await system.run('chown', ['-R', `${account.uid}:${account.gid}`, leasePaths.liveState]);
     const gate = await installGate(system, term, account);
     const hasAccountingCache = prepared.nextJobId !== null;
@@ -88,7 +94,8 @@ export async function runTerm(context: TermContext): Promise<SupervisorProblem |
     await gate.announceTerm();
     forwarders = forwardedSignals.map((name) => system.onSignal(name, () => daemon?.signal(name)));
     await ensureAccountingCache(system, daemon);
-    return await serveUntilEnd({...context, daemon, gate, saver, conf, confDigest, hookFault});
+    const followsOrderlyStop = prepared.source.isFinal;
+    return await serveUntilEnd({...context, daemon, gate, saver, conf, confDigest, hookFault, followsOrderlyStop});
   } catch (thrown) {
     return context.stop.aborted
       ? null

@@ -3,7 +3,8 @@
 // Invariant: every job in a captured job_state has its complete directory in the same capture. slurmctld writes a job's
 // directory before the job can be saved, and job_state is always read before the directories.
 
-import {mapConcurrently, unlessMissing} from '../files.ts';
+import {mapConcurrently} from '../../../base/core/concurrency.ts';
+import {unlessMissing} from '../files.ts';
 import {createChangeLogger} from '../runtime.ts';
 import type {System} from '../system/system.ts';
 import {isIssuedSince, type JobIdRange, jobIdRangeOf} from './job-ids.ts';
@@ -134,7 +135,7 @@ export class StateCapture {
       name,
       await unlessMissing(this.#system.files.readFile(`${this.#directory}/${name}`)),
     ];
-    for (const [name, content] of await mapConcurrently(names, concurrentJobs, read)) {
+    for (const [name, content] of await mapConcurrently(names, read, concurrentJobs)) {
       if (content === null) return null;
       files.set(name.replace(/\.new$/, ''), content);
     }
@@ -189,10 +190,8 @@ export class StateCapture {
   }
 
   #signaturesOf(jobs: readonly string[]): Promise<(readonly [string, string])[]> {
-    return mapConcurrently(jobs, concurrentJobs, async (job) => [
-      job,
-      await this.#signatureOf(await this.#filesOf(job)),
-    ]);
+    const sign = async (job: string) => [job, await this.#signatureOf(await this.#filesOf(job))] as const;
+    return mapConcurrently(jobs, sign, concurrentJobs);
   }
 
   /** A pack exceeds its full size by one job at most, because it is held in memory and sent whole. */

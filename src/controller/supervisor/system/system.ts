@@ -40,6 +40,7 @@ export type RunOptions = {
   readonly killSignal?: NodeJS.Signals;
   readonly cancelSignal?: AbortSignal;
   readonly gid?: number;
+  readonly input?: string;
   /** Added to the environment of this process. */
   readonly env?: Readonly<Record<string, string>>;
 };

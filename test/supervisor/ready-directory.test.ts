@@ -1,0 +1,86 @@
+// A standby's unpacked job directories give the same state as unpacking everything, and old states stay small.
+
+import {rmSync} from 'node:fs';
+import {join} from 'node:path';
+import fc from 'fast-check';
+import {expect, test, vi} from 'vitest';
+import {readControlRecords} from '../../src/controller/supervisor/lease/records.ts';
+import {emptyState, replaceHead} from '../../src/controller/supervisor/replace-head.ts';
+import {withinHistoryLimit} from '../../src/controller/supervisor/state/generation.ts';
+import {fullPackBytes, packsToKeep} from '../../src/controller/supervisor/state/job-packs.ts';
+import {linux} from '../../src/controller/supervisor/system/linux.ts';
+import {beginTerm, filesIn, jobDirectory, saveJobState, submit, threeHosts} from './support.ts';
+
+const jobFilesIn = (directory: string) =>
+  Object.entries(filesIn(directory))
+    .filter(([path]) => path.startsWith('hash.'))
+    .toSorted();
+
+async function holdingTerm() {
+  const {a, b, etcd} = await threeHosts();
+  await replaceHead(a, emptyState);
+  const term = await beginTerm(a, true);
+  const head = async () => (await readControlRecords(etcd)).head;
+  return {a, b, term, head, follow: async () => b.ready.follow(await head(), b.replicas.loadPack)};
+}
+
+test('after any submissions and purges, a standby that followed starts with the jobs of the active controller', async () => {
+  const steps = fc.array(fc.constantFrom('submit', 'submit', 'purge', 'follow', 'follow'), {
+    size: 'max',
+    maxLength: 20,
+  });
+  await fc.assert(
+    fc.asyncProperty(steps, async (kinds) => {
+      const {a, b, term, follow} = await holdingTerm();
+      let [oldest, next] = [1, 1];
+      for (const kind of kinds) {
+        if (kind === 'submit') submit(a.live, next++);
+        if (kind === 'purge' && oldest < next) rmSync(join(a.live, jobDirectory(oldest++)), {recursive: true});
+        saveJobState(a.live, next);
+        await (kind === 'follow' ? follow() : term.save());
+      }
+      await term.lease.release();
+      await beginTerm(b);
+      expect(jobFilesIn(b.live)).toEqual(jobFilesIn(a.live));
+    }),
+    {seed: 95, numRuns: 10},
+  );
+}, 60_000);
+
+test('a failover writes only the jobs that the standby has not unpacked', async () => {
+  const {a, b, term, follow} = await holdingTerm();
+  submit(a.live, 1);
+  saveJobState(a.live, 2);
+  await term.save();
+  await follow();
+  await follow();
+  submit(a.live, 2);
+  saveJobState(a.live, 3);
+  await term.save();
+  await term.lease.release();
+  const writeFile = vi.spyOn(linux.files, 'writeFile');
+  await beginTerm(b);
+  const scripts = writeFile.mock.calls.map(([path]) => `${path}`).filter((path) => path.endsWith('/script'));
+  writeFile.mockRestore();
+  expect(scripts).toEqual([join(b.live, jobDirectory(2), 'script')]);
+  expect(jobFilesIn(b.live)).toEqual(jobFilesIn(a.live));
+});
+
+test('a generation with a gigabyte of deleted jobs is dropped, and small older ones stay', () => {
+  const generation = (...jobPacks: string[]) => ({statePack: null, jobPacks});
+  const all = [generation('new'), generation('new', 'gigabyte'), generation('old')];
+  const sizeOf = (id: string) => (id === 'gigabyte' ? 1024 ** 3 : 1000);
+  expect(withinHistoryLimit(all, all[0], sizeOf)).toEqual([all[0], all[2]]);
+  expect(withinHistoryLimit(all, all[1], sizeOf)).toEqual(all);
+});
+
+test('one save rewrites only a few of many packs that are nearly full or half deleted', () => {
+  const packs = Array.from({length: 300}, (_, id) => ({
+    id: `${id}`,
+    jobs: [`a${id}`, `b${id}`],
+    bytes: fullPackBytes - 1,
+  }));
+  expect(packsToKeep(packs, () => true)).toHaveLength(298);
+  expect(packsToKeep(packs, (job) => job.startsWith('a')).length).toBeGreaterThanOrEqual(296);
+  expect(packsToKeep(packs, () => false)).toEqual([]);
+});
