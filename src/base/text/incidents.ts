@@ -62,8 +62,8 @@ export const incidentText = defineTexts({
     ko: 'Redis 마스터가 복제본에 아직 전달하지 못한 쓰기',
   },
   'lost.slurm': {
-    en: 'Jobs submitted in about the last five seconds before the failover',
-    ko: '페일오버 직전 약 5초 동안 제출된 작업',
+    en: 'Slurm commands in progress. With the lease, jobs only if status reported SlurmJobsNotSaved',
+    ko: '진행 중이던 Slurm 명령. 리스를 쓰는 클러스터의 작업은 status가 SlurmJobsNotSaved를 보고한 경우에만 해당',
   },
   'lost.keepalived': {en: 'Open connections to the VIP', ko: 'VIP로 열려 있던 연결'},
   'lost.unknown': {
