@@ -1,6 +1,7 @@
 // `npm run bench` measures the table in docs/development/measurements.md#speed, and exits with 1 if a target is missed.
 // With `--name LAB` of a deployed lab, `--deployed` skips the deployment, `--console` measures the console under load,
 // `--web` the web services under load, and `--workload` the daily work with many jobs and hosts.
+// `--slurm` measures sbatch, squeue and sinfo there, with queues of up to `--jobs`.
 // `--failover` deploys a lab of its own, and measures the downtime of each service after a power failure.
 
 import {mkdtempSync, rmSync} from 'node:fs';
@@ -12,6 +13,7 @@ import {openLab} from '../src/lab/handle.ts';
 import {coldStatusFigures, keptStatusFigures, labFigure, startFigures} from './bench/command-figures.ts';
 import {consoleFigures} from './bench/console-figures.ts';
 import {screenFigures} from './bench/screen-figures.ts';
+import {slurmFigures} from './bench/slurm-figures.ts';
 import {line, measure, row} from './bench/table.ts';
 import {webFigures} from './bench/web-figures.ts';
 import {loadKinds} from './bench/web-load/load-job.ts';
@@ -28,8 +30,10 @@ const {values: flags} = parseArgs({
     console: {type: 'boolean', default: false},
     /** Measures only the web services under load. It needs a deployed, healthy lab. */
     web: {type: 'boolean', default: false},
-    /** Measures only sbatch, the services' memory, the jobs page, `report` and `exec`. It ruins the deployed lab. */
+    /** Measures only the services' memory, the jobs page, `report` and `exec`. It ruins the deployed lab. */
     workload: {type: 'boolean', default: false},
+    slurm: {type: 'boolean', default: false},
+    jobs: {type: 'string', default: '10000'},
     failover: {type: 'boolean', default: false},
     scale: {type: 'boolean', default: false},
     /** Builds the lab in an empty directory, as on a host that never had one. */
@@ -45,7 +49,7 @@ const {values: flags} = parseArgs({
     seconds: {type: 'string', default: '60'},
     /**
      * For `--console`: measure only these of busy, stalled, logs, changes and memory. For `--workload`: only these of
-     * memory, sbatch, exec, jobs and report. With `--deployed`: only these of start, status, kept and screen.
+     * memory, exec, jobs and report. With `--deployed`: only these of start, status, kept and screen.
      */
     only: {type: 'string', multiple: true, default: []},
   },
@@ -134,7 +138,7 @@ if (flags.failover) {
   if (!(await takeLabLock())) throw new Error('A run of the lab tests is in progress. Wait until it has finished.');
   process.exit((await vitest('timing', [])).failed === 0 ? 0 : 1);
 }
-const ready = flags.deployed || flags.console || flags.web || flags.workload;
+const ready = flags.deployed || flags.console || flags.web || flags.workload || flags.slurm;
 // This variable makes every Node process read certificates at start-up, which would flatter each ratio.
 delete process.env['NODE_EXTRA_CA_CERTS'];
 const temporaryLabDirectory = flags['new-machine'] ? mkdtempSync('/var/tmp/hpcha-bench-') : null;
@@ -151,6 +155,7 @@ if (flags.web) {
   const load = {rounds: Number(flags.rounds), sockets: Number(flags.sockets), seconds: Number(flags.seconds)};
   await webFigures(given, {...load, rates, kinds});
 } else if (flags.console) await consoleFigures(given, flags.only);
+else if (flags.slurm) await measure('slurm', () => slurmFigures(given.lab, Number(flags.jobs)));
 else {
   if (flags.workload) await installWorkloadTools();
   for (const [name, figures] of Object.entries(

@@ -1,0 +1,64 @@
+// `npm run bench -- --slurm`: Slurm's commands with replication, beside a slurmctld with its state on a local disk.
+
+import {readFileSync} from 'node:fs';
+import {join} from 'node:path';
+import type {Lab} from '../../src/lab/handle.ts';
+import {runOnHost} from '../run-on-host.ts';
+import {line, measureInterleaved, row} from './table.ts';
+
+export const reference = 'SLURM_CONF=/var/tmp/reference/slurm.conf';
+
+/** The firewall opens this port to the cluster's hosts, for srun. */
+const referencePort = 60_001;
+
+const submit = 'sbatch -Q --hold -J bench -D /tmp -o /dev/null --wrap true';
+
+/** The target for one sbatch with so many jobs queued, as a multiple of the baseline. */
+const longQueues = [
+  {jobs: 10_000, times: 15},
+  {jobs: 100_000, times: 100},
+];
+
+/** Returns the controller of the active slurmctld, on which the reference runs too. */
+export async function startReference(lab: Lab): Promise<string> {
+  const host = /at (\S+) is UP/.exec(await runOnHost(lab, 'server1', 'scontrol ping; true'))?.[1] ?? 'server1';
+  const input = readFileSync(join(import.meta.dirname, 'reference-slurmctld.sh'), 'utf8');
+  await runOnHost(lab, host, `systemctl -q is-active reference-slurmctld || sh -s ${referencePort}`, {input});
+  return host;
+}
+
+/** A long queue is measured only if it has at most `maxJobs`, and if the cluster's MaxJobCount allows it. */
+export async function slurmFigures(lab: Lab, maxJobs: number): Promise<void> {
+  const host = await startReference(lab);
+  const on = (command: string): Promise<string> => runOnHost(lab, host, command, {timeoutMs: 7_200_000});
+  const repeated = (command: string, count: number, processes: number): string =>
+    `seq ${processes} | xargs -P ${processes} -I{} sh -ec 'for n in $(seq ${Math.ceil(count / processes)}); do ${command}; done' >/dev/null`;
+
+  async function compare(what: string, times: number, command: string, count: number, processes = 1): Promise<void> {
+    const loop = repeated(command, count, processes);
+    const ms = await measureInterleaved(4, {ours: () => on(loop), local: () => on(`export ${reference}; ${loop}`)});
+    row({what, value: ms('ours') / count, unit: 'ms', baseline: ms('local') / count, times});
+  }
+
+  try {
+    await compare('sbatch in a loop, up to 1,000 jobs', 3, submit, 100);
+    await compare('the same with 16 submitters', 2, submit, 96, 16);
+    for (const query of ['squeue', 'sinfo']) await compare(`${query} with 1,000 jobs`, 1.1, query, 30);
+    const capacity = Number(/^MaxJobCount\s*= (\d+)/m.exec(await on('scontrol show config; true'))?.[1]);
+    for (const {jobs, times} of longQueues) {
+      const what = `one sbatch with ${jobs.toLocaleString('en')} jobs`;
+      if (jobs > Math.min(maxJobs, capacity)) {
+        line(what, `not measured: it needs --jobs=${jobs}, and as much in slurm.options.MaxJobCount`);
+        continue;
+      }
+      for (const prefix of ['', `export ${reference}; `]) {
+        // Slurm also counts the jobs that have just ended, and the measurement adds 100.
+        const queued = Number(await on(`${prefix}squeue -h -t all -o %i | wc -l`));
+        await on(prefix + repeated(submit, jobs - 300 - queued, 100));
+      }
+      await compare(what, times, submit, 20);
+    }
+  } finally {
+    await on('scancel --name=bench; systemctl stop reference-slurmctld; rm -rf /var/tmp/reference');
+  }
+}
