@@ -1,6 +1,7 @@
 // The Debian releases of lab hosts, and the packages that they have or can install.
 
 import {packageGroups} from '../base/core/distribution.ts';
+import {appPackages} from '../base/core/web/apps.ts';
 
 /** The Debian releases that a lab can run. */
 export const RELEASES = ['bullseye', 'bookworm', 'trixie'] as const;
@@ -24,8 +25,13 @@ export const BASE_PACKAGES: readonly string[] = [
 ];
 
 /** The packages in the lab's repository: everything that the phases install, and the tools that tests use. */
-export const STACK_PACKAGES: readonly (readonly string[])[] = [
+const STACK_PACKAGES: readonly (readonly string[])[] = [
   ...packageGroups,
   ['cron', 'rsync', 'jq', 'python3', 'attr', 'acl', 'psmisc', 'lsof', 'fuse3', 'pv', 'ssl-cert', 'pebble'],
   ['tcpdump', 'kmod', 'less', 'ethtool', 'strace', 'libcap2-bin', 'netcat-openbsd', 'rsyslog', 'firewalld'],
 ];
+
+/** The apps are large downloads, so only a lab without traits, such as that of `npm run lab`, has them. */
+export function offeredPackages(traits: readonly string[]): readonly (readonly string[])[] {
+  return traits.length === 0 ? [...STACK_PACKAGES, Object.values(appPackages).flat()] : STACK_PACKAGES;
+}

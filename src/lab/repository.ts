@@ -8,7 +8,7 @@ import {type BuildContext, DEBOOTSTRAP_MS, sweepPartial} from './base.ts';
 import {type Kind, sharedName} from './base-recipe.ts';
 import {downloadPackages} from './download.ts';
 import {fileExists} from './missing.ts';
-import {STACK_PACKAGES} from './packages.ts';
+import {offeredPackages} from './packages.ts';
 import {run} from './run-program.ts';
 import {NEWER_RELEASE, recipeOf} from './traits.ts';
 
@@ -16,7 +16,7 @@ const REPO_VERSION = 1;
 
 /** The name depends on the base image and on the package list. */
 export function repoName(kind: Kind, base: string): string {
-  return sharedName(kind, JSON.stringify([REPO_VERSION, base, STACK_PACKAGES]));
+  return sharedName(kind, JSON.stringify([REPO_VERSION, base, offeredPackages(kind.traits)]));
 }
 
 /** Builds the repository if it is missing and returns its directory name in `repo/`. Requires the build lock. */
@@ -29,7 +29,12 @@ export async function ensureRepo(context: BuildContext, base: string): Promise<s
   progress('packages: downloading the cluster packages and their dependencies (once)');
   const partial = await mkdtemp(join(root.repo, 'partial-'));
   const tree = join(root.base, base);
-  const count = await downloadPackages(context, {release: kind.release, groups: STACK_PACKAGES, tree, folder: partial});
+  const count = await downloadPackages(context, {
+    release: kind.release,
+    groups: offeredPackages(kind.traits),
+    tree,
+    folder: partial,
+  });
   const {offered} = recipeOf(kind.traits).newer;
   if (offered.length > 0)
     await downloadPackages(context, {release: NEWER_RELEASE, groups: [offered], tree, folder: join(partial, 'newer')});

@@ -2,7 +2,7 @@
 
 import {describe, expect, it} from 'vitest';
 import {baseName, baseRecipe, sameKind} from '../../src/lab/base-recipe.ts';
-import {RELEASES} from '../../src/lab/packages.ts';
+import {offeredPackages, RELEASES} from '../../src/lab/packages.ts';
 import {repoName} from '../../src/lab/repository.ts';
 import {parseTraits, TRAITS} from '../../src/lab/traits.ts';
 
@@ -46,4 +46,8 @@ describe('the base of a lab', () => {
     expect(parseTraits('ubuntu')).toEqual(['os-release', 'networkd', 'cloud-init', 'usr-local', 'ufw', 'user']);
     expect(parseTraits('ufw, os-release')).toEqual(parseTraits('os-release,ufw'));
   });
+});
+
+it('offers the packages of the apps in the default lab', () => {
+  expect(offeredPackages([]).flat()).toEqual(expect.arrayContaining(['jupyter-notebook', 'openbox']));
 });
