@@ -21,7 +21,9 @@ export function DesktopScreen({id, tell}: ScreenProps): ReactNode {
   useEffect(() => {
     const target = place.current;
     if (target === null) return;
-    return keepLinked({id, tell}, (socket) => {
+    // The socket is open well before the desktop accepts keys.
+    const tellUnlessOpen: typeof tell = (state) => state !== 'connected' && tell(state);
+    return keepLinked({id, tell: tellUnlessOpen}, (socket) => {
       const screen = target.appendChild(document.createElement('div'));
       const rfb = Object.assign(new Rfb(screen, socket), {resizeSession: true, scaleViewport: true});
       let known = '';
@@ -39,6 +41,7 @@ export function DesktopScreen({id, tell}: ScreenProps): ReactNode {
         socket.removeEventListener('message', answered);
         screen.addEventListener('focusin', () => void offer());
         rfb.focus();
+        tell('connected');
       };
       rfb.addEventListener('connect', () => socket.addEventListener('message', answered));
       rfb.addEventListener('clipboard', ({detail: {text}}) => {

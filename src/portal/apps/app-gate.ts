@@ -47,6 +47,13 @@ function portalOrigin({settings: {origins}}: WebContext, own: URL): string {
   return origins.find((each) => new URL(each).hostname === own.hostname) ?? origins[0] ?? '';
 }
 
+/** Where to send a browser that opens a session although it is signed out, or although the session is over. */
+export function appsPageFor({context}: AppSite, request: FastifyRequest, thrown: unknown): string | undefined {
+  if (!(thrown instanceof WebRefusal) || !opensTab(request)) return undefined;
+  if (thrown.status !== 401 && !['session-unknown', 'session-away'].includes(thrown.refusal)) return undefined;
+  return `${portalOrigin(context, new URL(`https://${request.host}`))}/apps`;
+}
+
 /** Throws a refusal. Nothing is looked up or forwarded for a request from another origin. */
 export async function admitToApp(site: AppSite, request: FastifyRequest, id: string): Promise<Admission> {
   const {context, apps, grants} = site;

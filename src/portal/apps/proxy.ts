@@ -16,7 +16,7 @@ import {WebRefusal} from '../app/web-refusal.ts';
 import type {AsHelper} from '../helpers/user/as-client.ts';
 import {callerOf} from '../session/gate.ts';
 import type {Claims} from '../session/verify-token.ts';
-import {type AppSite, admitToApp} from './app-gate.ts';
+import {type AppSite, admitToApp, appsPageFor} from './app-gate.ts';
 import {appCookiesIn, confineResponse} from './confine.ts';
 import {addEntryRoutes} from './entry.ts';
 import {makeGrants} from './grants.ts';
@@ -77,7 +77,6 @@ export async function addSessionProxy(
       }
     },
   );
-  addEntryRoutes(app, site, (request) => routeFor(request, true));
   // Runs as a hook, so that the body and a protocol upgrade are forwarded before Fastify reads them.
   const forward = async (request: FastifyRequest, reply: FastifyReply): Promise<FastifyReply | undefined> => {
     const admission = await admitToApp(site, request, sessionIdOf(request));
@@ -90,8 +89,16 @@ export async function addSessionProxy(
     proxyRequest(request, reply.hijack(), tunnel, apps.domain === undefined);
     return undefined;
   };
-  for (const path of ['/app/:id', '/app/:id/*'])
-    app.all(path, {onRequest: forward, config: {streamsBody: true}, schema: {hide: true}}, () => undefined);
+  await app.register(async (pages: WebApp) => {
+    pages.setErrorHandler((thrown, request, reply) => {
+      const appsPage = appsPageFor(site, request, thrown);
+      if (appsPage === undefined) throw thrown;
+      return reply.redirect(appsPage, 303);
+    });
+    addEntryRoutes(pages, site, (request) => routeFor(request, true));
+    for (const path of ['/app/:id', '/app/:id/*'])
+      pages.all(path, {onRequest: forward, config: {streamsBody: true}, schema: {hide: true}}, () => undefined);
+  });
 }
 
 function sessionIdOf(request: FastifyRequest): string {

@@ -190,6 +190,21 @@ describe.runIf(asRoot)('apps', {timeout: 60_000}, () => {
     expect(await call('bob', 'GET', 'sessions')).toMatchObject([{state: 'idle', app: 'terminal'}]);
   });
 
+  it('leads a bookmark to the Apps page if the user is signed out or the session is over', async () => {
+    const tab = {host: `${new URL(testOrigin).hostname}:8443`, 'sec-fetch-dest': 'document', 'sec-fetch-site': 'none'};
+    const signedIn = {...tab, cookie: (await site.headers('alice'))['cookie']};
+    const [page, opening] = [`/app/${'0'.repeat(16)}/`, `/sessions/${'0'.repeat(16)}/open?to=/app/${'0'.repeat(16)}/`];
+    for (const [path, headers] of [
+      [page, tab],
+      [opening, signedIn],
+    ] as const) {
+      const response = await site.service.app.inject({url: `/api/jobs${path}`, headers});
+      expect(response.headers.location).toBe(`${testOrigin}/apps`);
+    }
+    const script = await site.service.app.inject({url: `/api/jobs${page}`, headers: {host: tab.host}});
+    expect(script.json()).toEqual(refusal('not-signed-in'));
+  });
+
   it('keeps a template to its owner, and checks it', async () => {
     const id = 'a'.repeat(16);
     const save = (who: Who, script: string, group: string | null = null) =>
