@@ -3,6 +3,7 @@
 import {
   IconBolt,
   IconChartBar,
+  IconClipboardList,
   IconFileText,
   IconHistory,
   IconListCheck,
@@ -19,6 +20,7 @@ import {AllJobsPage} from './jobs/all-jobs-page.tsx';
 import {AnyJobPage} from './jobs/any-job-page.tsx';
 import {LogsPage} from './logs/logs-page.tsx';
 import {NodesPage} from './nodes/nodes-page.tsx';
+import {AuditPage} from './runs/audit-page.tsx';
 import {RunPage} from './runs/run-page.tsx';
 import {RunsPage} from './runs/runs-page.tsx';
 import {UsersPage} from './users/users-page.tsx';
@@ -58,6 +60,7 @@ start('admin', [
     draw: () => <ReportPage scope="cluster" />,
   },
   {word: 'users', title: 'users.title', icon: IconUsers, key: 'u', role: 'admin', draw: () => <UsersPage />},
+  {word: 'audit', title: 'audit.page', icon: IconClipboardList, key: 'd', role: 'operator', draw: () => <AuditPage />},
   {word: 'logs', title: 'logs.page', icon: IconFileText, key: 'l', role: 'operator', draw: () => <LogsPage />},
-  {word: 'config', title: 'config.page', icon: IconSettings, key: 'c', role: 'admin', draw: () => <ConfigPage />},
+  {word: 'config', title: 'config.page', icon: IconSettings, key: 'c', role: 'operator', draw: () => <ConfigPage />},
 ]);

@@ -21,6 +21,8 @@ describe('users', () => {
       await kim.login('kim', kimsPassword);
       for (const [method, path] of [
         ['GET', '/users'],
+        ['GET', '/user-changes'],
+        ['POST', '/users/1/setup-code'],
         ['POST', '/users'],
         ['GET', '/users/1'],
         ['PATCH', '/users/7'],
@@ -122,4 +124,38 @@ describe('a Unix account', () => {
   ])('%s: %s', (line, fault) => {
     expect(faultOf(line)).toBe(fault);
   });
+});
+
+it('records each change to a user with its author, and lists the records in pages', async () => {
+  const kim = auth.newBrowser();
+  await kim.login('kim', kimsPassword);
+  await kim.ask('POST', '/password', {current: kimsPassword, next: 'a much newer password'});
+  await chief.ask('POST', '/users', {name: 'lee'});
+  await chief.ask('PATCH', '/users/7', {role: 'operator'});
+  for (const order of ['password', 'unlock', 'sign-out']) await chief.ask('POST', `/users/7/${order}`);
+  await chief.ask('DELETE', '/users/7');
+  expect((await chief.ask('GET', '/user-changes')).body['changes']).toMatchObject([
+    ...['user-removed', 'user-signed-out', 'user-unlocked', 'password-reset'].map((event) => ({event, user: 'kim'})),
+    {event: 'user-changed', by: 'chief', details: {role: 'operator'}},
+    {event: 'user-added', user: 'lee'},
+    {event: 'password-changed', by: 'kim'},
+  ]);
+  for (let count = 0; count < 50; count += 1) {
+    auth.pass(1);
+    await chief.ask('POST', '/users/1/unlock');
+  }
+  const {next} = (await chief.ask('GET', '/user-changes')).body;
+  expect((await chief.ask('GET', `/user-changes?before=${next}`)).body).toMatchObject({
+    changes: {length: 7},
+    next: null,
+  });
+});
+
+it('lists who is locked and who has a second factor', async () => {
+  for (let count = 0; count < 5; count += 1) await auth.newBrowser().login('kim', 'wrong');
+  auth.secondFactors.all.set('1', {encryptedKey: '', lastStep: 0, recoveryHashes: [], failures: 0});
+  expect((await chief.ask('GET', '/users')).body['users']).toMatchObject([
+    {name: 'chief', locked: false, secondFactor: true},
+    {name: 'kim', locked: true, secondFactor: false},
+  ]);
 });

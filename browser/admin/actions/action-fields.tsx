@@ -3,10 +3,13 @@
 import {Checkbox, NativeSelect, TextInput} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useState} from 'react';
-import {isFieldShown} from '../../../src/base/core/action-form.ts';
+import {flagForField, isFieldShown} from '../../../src/base/core/action-form.ts';
+import type {Language} from '../../../src/base/core/message.ts';
 import type {ActionField, ActionInfo, ActionInput} from '../../shared/api/actions.ts';
+import type {Failure} from '../../shared/api/failure.ts';
 import {useLive} from '../../shared/live/use-live.tsx';
 import {capitalize} from '../../shared/words/capitalize.ts';
+import {textIfAny} from '../../shared/words/catalogue.ts';
 import {useSay, useWords} from '../../shared/words/use-words.tsx';
 import style from './action-fields.module.css';
 
@@ -30,7 +33,7 @@ export function ActionFields({offer, given, missing}: ActionFieldsProps): ReactN
         .map((field) => (
           <OneField
             key={field.name}
-            field={field}
+            field={{...field, required: isRequired(field, mode)}}
             given={given.get(field.name) ?? ''}
             missing={missing === field.name}
           />
@@ -73,7 +76,13 @@ function OneField({field, given, missing}: OneFieldProps): ReactNode {
         {...common}
         value={chosen}
         onChange={(event) => setChosen(event.currentTarget.value)}
-        data={[none, ...known.map((value) => ({value, label: value}))]}
+        data={[
+          none,
+          ...known.map((value) => ({
+            value,
+            label: (field.kind === 'choice' && textIfAny(language, `choice.${value}`)) || value,
+          })),
+        ]}
       />
     );
   }
@@ -109,5 +118,19 @@ export function inputOf(offer: ActionInfo, form: FormData): ActionInput {
 
 /** Returns the name of the first required field that is empty. */
 export function missingIn(offer: ActionInfo, input: ActionInput): string | null {
-  return offer.fields.find(({name, required}) => required && input[name] === undefined)?.name ?? null;
+  return (
+    offer.fields.find((field) => isRequired(field, input['mode']) && input[field.name] === undefined)?.name ?? null
+  );
+}
+
+function isRequired({required, requiredIn}: ActionField, mode: unknown): boolean {
+  return required || requiredIn.includes(String(mode));
+}
+
+/** An action's errors name the flags of its command, which the form shows under their titles. */
+export function withFieldTitles(failure: Failure, {fields}: ActionInfo, language: Language): Failure {
+  if (failure.kind !== 'told') return failure;
+  const titles = new Map(fields.map((field) => [flagForField(field), `“${field.title[language]}”`]));
+  const retitle = (text: string): string => text.replace(/--[a-z-]+/g, (flag) => titles.get(flag) ?? flag);
+  return {...failure, what: retitle(failure.what), hint: failure.hint && retitle(failure.hint)};
 }

@@ -16,7 +16,7 @@ import {useResource} from '../../shared/resource/use-resource.ts';
 import {Link, useRoute} from '../../shared/route/router.tsx';
 import {capitalize} from '../../shared/words/capitalize.ts';
 import {useSay, useWords} from '../../shared/words/use-words.tsx';
-import {ActionFields, inputOf, missingIn} from './action-fields.tsx';
+import {ActionFields, inputOf, missingIn, withFieldTitles} from './action-fields.tsx';
 import {PlanPanel} from './plan-panel.tsx';
 
 export function ActionPage({id}: {readonly id: string}): ReactNode {
@@ -83,7 +83,7 @@ function OneAction({offer}: {readonly offer: ActionInfo}): ReactNode {
           </form>
         </Panel>
         {stage.kind === 'planning' && <Note level="info">{say('actions.planning')}</Note>}
-        {stage.kind === 'failed' && <FailureNote failure={stage.failure} />}
+        {stage.kind === 'failed' && <FailureNote failure={withFieldTitles(stage.failure, offer, language)} />}
         {stage.kind === 'planned' && (
           <PlanPanel offer={offer} input={stage.input} answer={stage.answer} again={() => void plan(stage.input)} />
         )}

@@ -11,17 +11,27 @@ import style from './confirm.module.css';
 type ConfirmProps = {
   readonly plan: ShownPlan;
   readonly typed: boolean;
+  /** The initial reason of a safe plan, such as the one that was given for draining a node. */
+  readonly why: string;
   readonly busy: boolean;
   readonly run: (confirmed: {readonly confirm?: string; readonly reason?: string}) => void;
 };
 
-export function Confirm({plan, typed, busy, run}: ConfirmProps): ReactNode {
+export function Confirm({plan, typed, why, busy, run}: ConfirmProps): ReactNode {
   const say = useSay();
   const [fault, setFault] = useState<'name' | 'reason' | null>(null);
+  const [safeReason, setSafeReason] = useState(why);
   if (!typed) {
     return (
       <div className={style['safe']}>
-        <Button loading={busy} onClick={() => run({})}>
+        <TextInput
+          label={say('plan.reason')}
+          maxLength={500}
+          mb="sm"
+          value={safeReason}
+          onChange={(event) => setSafeReason(event.currentTarget.value)}
+        />
+        <Button loading={busy} onClick={() => run(safeReason.trim() === '' ? {} : {reason: safeReason.trim()})}>
           {say('plan.run')}
         </Button>
       </div>

@@ -98,7 +98,13 @@ function RunIt({offer, input, planned}: RunItProps): ReactNode {
   return (
     <>
       {failure !== null && <FailureNote failure={failure} />}
-      <Confirm plan={plan} typed={confirmation === 'target'} busy={busy} run={(confirmed) => void run(confirmed)} />
+      <Confirm
+        plan={plan}
+        typed={confirmation === 'target'}
+        why={String(input['why'] ?? '')}
+        busy={busy}
+        run={(confirmed) => void run(confirmed)}
+      />
     </>
   );
 }

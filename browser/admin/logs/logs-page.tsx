@@ -1,14 +1,16 @@
 // Shows the controllers' systemd journals, with filters.
 
-import {NativeSelect, TextInput} from '@mantine/core';
+import {NativeSelect} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useState} from 'react';
 import {priorityNames} from '../../../src/base/core/facts/log-line.ts';
-import type {LogLine, Logs} from '../../shared/api/logs.ts';
+import type {Logs} from '../../shared/api/logs.ts';
 import {getLogs, logSpans} from '../../shared/api/logs.ts';
 import {momentText} from '../../shared/jobs/job-table.tsx';
 import {ChoiceRow} from '../../shared/kit/choice-row.tsx';
+import {useCursorPages} from '../../shared/kit/cursor-pages.tsx';
 import {Note} from '../../shared/kit/failure-note.tsx';
+import {FilterField} from '../../shared/kit/filter-field.tsx';
 import {PageHead} from '../../shared/kit/page-head.tsx';
 import {EmptyState, Panel} from '../../shared/kit/panel.tsx';
 import {ResourceView} from '../../shared/kit/resource-view.tsx';
@@ -25,20 +27,17 @@ export function LogsPage(): ReactNode {
   const [host, setHost] = useState('all');
   const {status} = useLive();
   const hosts = Object.keys(status?.controllers ?? {});
-  const resource = useResource(getLogs({span, priority, host}), 10);
-  const fits = (line: LogLine): boolean =>
-    `${line.unit} ${line.text}`.toLowerCase().includes(text.trim().toLowerCase());
+  const [unit, setUnit] = useState('');
+  const filter = {span, priority, host, text: text.trim(), unit: unit.trim()};
+  const pages = useCursorPages(filter);
+  // A search reads the whole journal, so it is not repeated automatically.
+  const isLive = pages.cursor === null && filter.text === '';
+  const resource = useResource(getLogs({...filter, before: pages.cursor}), isLive ? 20 : undefined);
   return (
     <>
       <PageHead title={say('logs.page')} lead={say('logs.lead')}>
-        <TextInput
-          data-filter
-          type="search"
-          aria-label={say('logs.filter')}
-          placeholder={say('logs.filter')}
-          value={text}
-          onChange={(event) => setText(event.currentTarget.value)}
-        />
+        <FilterField size="sm" label={say('logs.filter')} value={text} change={setText} />
+        <FilterField size="sm" label={say('logs.unit-filter')} value={unit} change={setUnit} />
         <ChoiceRow
           label={say('charts.range')}
           options={logSpans}
@@ -60,14 +59,14 @@ export function LogsPage(): ReactNode {
         />
       </PageHead>
       <ResourceView resource={resource} lines={12}>
-        {(logs) => <Lines logs={{...logs, lines: logs.lines.filter(fits)}} />}
+        {(logs) => <Lines logs={logs} buttons={pages.buttons(logs.next)} />}
       </ResourceView>
     </>
   );
 }
 
 /** Unreadable journals are listed above the lines, so that the result does not look complete. */
-function Lines({logs: {host, lines, cut, hosts}}: {readonly logs: Logs}): ReactNode {
+function Lines({logs: {host, lines, hosts}, buttons}: {readonly logs: Logs; readonly buttons: ReactNode}): ReactNode {
   const say = useSay();
   const lost = hosts.filter(({why}) => why !== null);
   const of = host === 'all' ? say('logs.all-hosts') : host;
@@ -78,45 +77,38 @@ function Lines({logs: {host, lines, cut, hosts}}: {readonly logs: Logs}): ReactN
           {say('logs.unheard', {host: one.host, why: one.why ?? ''})}
         </Note>
       ))}
-      {lines.length === 0 ? (
-        <EmptyState>{say('logs.empty')}</EmptyState>
-      ) : (
-        <LineTable of={of} lines={lines} cut={cut} />
-      )}
+      <Panel title={say('logs.of', {host: of})} flush aside={buttons}>
+        {lines.length === 0 ? <EmptyState>{say('logs.empty')}</EmptyState> : <LineTable lines={lines} />}
+      </Panel>
     </div>
   );
 }
 
-function LineTable({of, lines, cut}: Pick<Logs, 'lines' | 'cut'> & {readonly of: string}): ReactNode {
+function LineTable({lines}: Pick<Logs, 'lines'>): ReactNode {
   const say = useSay();
   return (
-    <Panel
-      title={say('logs.of', {host: of})}
-      flush
-      aside={cut && <span>{say('logs.cut', {count: lines.length})}</span>}
-    >
-      <table className={`plain cards ${style['lines']}`}>
-        <thead>
-          <tr>
-            <th scope="col">{say('logs.time')}</th>
-            <th scope="col">{say('logs.host')}</th>
-            <th scope="col">{say('logs.unit')}</th>
-            <th scope="col">{say('logs.text')}</th>
+    <table className={`plain cards ${style['lines']}`}>
+      <thead>
+        <tr>
+          <th scope="col">{say('logs.time')}</th>
+          <th scope="col">{say('logs.host')}</th>
+          <th scope="col">{say('logs.unit')}</th>
+          <th scope="col">{say('logs.text')}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {/* Lines can be identical, so only the position is a unique key. */}
+        {lines.map((line, index) => (
+          <tr key={index} data-priority={line.priority}>
+            <td className="nowrap">{momentText(line.at)}</td>
+            <td>{line.host}</td>
+            <td>{line.unit}</td>
+            <td>
+              <span className={style['priority']}>{priorityNames[line.priority] ?? line.priority}</span> {line.text}
+            </td>
           </tr>
-        </thead>
-        <tbody>
-          {lines.map((line) => (
-            <tr key={`${line.at} ${line.host} ${line.unit} ${line.text}`} data-priority={line.priority}>
-              <td className="nowrap">{momentText(line.at)}</td>
-              <td>{line.host}</td>
-              <td>{line.unit}</td>
-              <td>
-                <span className={style['priority']}>{priorityNames[line.priority] ?? line.priority}</span> {line.text}
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </Panel>
+        ))}
+      </tbody>
+    </table>
   );
 }

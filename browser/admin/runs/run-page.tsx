@@ -3,7 +3,6 @@
 import {Button} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useState} from 'react';
-import {formatDuration} from '../../../src/base/core/quantity.ts';
 import {callApi} from '../../shared/api/call-api.ts';
 import type {Failure} from '../../shared/api/failure.ts';
 import type {RunStep, ShownRun} from '../../shared/api/runs.ts';
@@ -16,7 +15,7 @@ import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import {operationLine} from '../../shared/plan/operation-words.ts';
 import {usePlanWords} from '../../shared/plan/use-plan-words.ts';
 import {useResource} from '../../shared/resource/use-resource.ts';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useSay, useTimeWords} from '../../shared/words/use-words.tsx';
 import style from './run-page.module.css';
 import {RunState, StepState} from './run-words.tsx';
 
@@ -42,9 +41,10 @@ export function RunPage({id}: {readonly id: string}): ReactNode {
 }
 
 function RunLead({run}: {readonly run: ShownRun}): ReactNode {
+  const time = useTimeWords();
   const say = useSay();
   const {user, console: place, reason, startedAt, endedAt} = run.meta;
-  const took = endedAt === null ? '' : ` · ${formatDuration(endedAt - startedAt)}`;
+  const took = endedAt === null ? '' : ` · ${time.duration(endedAt - startedAt)}`;
   const why = reason === null ? say('runs.no-reason') : say('runs.why', {reason});
   return (
     <>
@@ -95,6 +95,7 @@ function RunParts({run}: {readonly run: ShownRun}): ReactNode {
 }
 
 function OneStep({step}: {readonly step: RunStep}): ReactNode {
+  const time = useTimeWords();
   const say = useSay();
   const read = usePlanWords();
   return (
@@ -103,7 +104,7 @@ function OneStep({step}: {readonly step: RunStep}): ReactNode {
         <StepState result={step.result} />
         <b>{step.on}</b>
         <span>{read(step.title)}</span>
-        <span className="quiet">{step.tookMs === null ? '' : formatDuration(step.tookMs)}</span>
+        <span className="quiet">{step.tookMs === null ? '' : time.duration(step.tookMs)}</span>
       </summary>
       <div className={style['detail']}>
         <p className="mono quiet">{operationLine(step.operation)}</p>

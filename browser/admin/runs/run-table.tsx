@@ -1,11 +1,10 @@
 // The table shared by the run list and the audit log: time, title, result, operator, duration and reason.
 
 import type {ReactNode} from 'react';
-import {formatDuration} from '../../../src/base/core/quantity.ts';
 import {momentText} from '../../shared/jobs/job-table.tsx';
 import {type Column, DataTable} from '../../shared/kit/data-table.tsx';
 import {capitalize} from '../../shared/words/capitalize.ts';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useSay, useTimeWords} from '../../shared/words/use-words.tsx';
 
 export type RunLine = {
   readonly key: string;
@@ -21,6 +20,7 @@ export type RunLine = {
 };
 
 export function RunTable({lines}: {readonly lines: readonly RunLine[]}): ReactNode {
+  const time = useTimeWords();
   const say = useSay();
   const withTargets = lines.some(({targets}) => targets !== undefined);
   const columns: readonly Column<RunLine>[] = [
@@ -34,7 +34,7 @@ export function RunTable({lines}: {readonly lines: readonly RunLine[]}): ReactNo
     {
       title: capitalize(say('runs.took')),
       nowrap: true,
-      cell: ({tookMs}) => (tookMs === null ? '–' : formatDuration(tookMs)),
+      cell: ({tookMs}) => (tookMs === null ? '–' : time.duration(tookMs)),
     },
     {title: capitalize(say('confirm.reason')), cell: ({reason}) => reason ?? '–'},
   ];

@@ -9,7 +9,6 @@ import {usePlanWords} from '../../shared/plan/use-plan-words.ts';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {Link} from '../../shared/route/router.tsx';
 import {useSay} from '../../shared/words/use-words.tsx';
-import {AuditPanel} from './audit-panel.tsx';
 import {type RunLine, RunTable} from './run-table.tsx';
 import {RunState} from './run-words.tsx';
 
@@ -21,19 +20,16 @@ export function RunsPage(): ReactNode {
     <>
       <PageHead title={say('runs.page')} lead={say('runs.lead')} />
       <ResourceView resource={resource}>
-        {({runs, audit}) => (
-          <div className="stack">
-            <Panel title={say('runs.page')} flush>
-              {runs.length === 0 ? (
-                <EmptyState>{say('runs.empty')}</EmptyState>
-              ) : (
-                <RunTable
-                  lines={[...runs].sort((a, b) => b.startedAt - a.startedAt).map((run) => lineOf(run, read(run.title)))}
-                />
-              )}
-            </Panel>
-            {audit.length > 0 && <AuditPanel entries={audit} />}
-          </div>
+        {({runs}) => (
+          <Panel title={say('runs.page')} flush>
+            {runs.length === 0 ? (
+              <EmptyState>{say('runs.empty')}</EmptyState>
+            ) : (
+              <RunTable
+                lines={[...runs].sort((a, b) => b.startedAt - a.startedAt).map((run) => lineOf(run, read(run.title)))}
+              />
+            )}
+          </Panel>
         )}
       </ResourceView>
     </>

@@ -13,8 +13,8 @@ import {addUser, changeUser} from '../../shared/api/users.ts';
 import {Dialog} from '../../shared/kit/dialog.tsx';
 import {FailureNote} from '../../shared/kit/failure-note.tsx';
 import {fieldFaults} from '../../shared/kit/field-faults.ts';
+import type {IssuedPassword} from '../../shared/session/one-time-password.tsx';
 import {useSay} from '../../shared/words/use-words.tsx';
-import type {IssuedPassword} from './one-time-password.tsx';
 import {UserOrders} from './user-orders.tsx';
 
 const roles = ['user', 'operator', 'admin'] as const;
@@ -100,7 +100,7 @@ function requestOf(user: Account | null, fields: FormData): ApiRequest<CreatedUs
     role: roleSchema.parse(text('role')),
     unix: text('unix') === '' ? null : text('unix'),
   };
-  return user === null ? addUser({...values, name: text('name').toLowerCase()}) : changeUser(user.id, values);
+  return user === null ? addUser({...values, name: text('name').toLowerCase()}) : changeUser(user, values);
 }
 
 function issuedPasswordIn(response: CreatedUser | Account): IssuedPassword | null {

@@ -9,16 +9,17 @@ import type {Failure} from '../../shared/api/failure.ts';
 import type {Account} from '../../shared/api/session.ts';
 import {changeUser, issueSetupCode, removeUser, resetPassword, userCommand} from '../../shared/api/users.ts';
 import {FailureNote, Note} from '../../shared/kit/failure-note.tsx';
+import type {IssuedPassword} from '../../shared/session/one-time-password.tsx';
 import {useSession} from '../../shared/session/use-session.tsx';
 import {useSay} from '../../shared/words/use-words.tsx';
-import type {IssuedPassword} from './one-time-password.tsx';
 import style from './user-orders.module.css';
 
 type UserOrdersProps = {readonly user: Account; readonly done: (given: IssuedPassword | null) => void};
 
 export function UserOrders({user, done}: UserOrdersProps): ReactNode {
   const say = useSay();
-  const {account} = useSession();
+  const {account, showOwnPassword} = useSession();
+  const isSelf = account.id === user.id;
   const [failure, setFailure] = useState<Failure | null>(null);
   const [asking, setAsking] = useState<'reset' | 'reset-factor' | 'remove' | null>(null);
   const [said, setSaid] = useState(false);
@@ -29,7 +30,11 @@ export function UserOrders({user, done}: UserOrdersProps): ReactNode {
     else then(response.value);
   };
   const reset = (): void =>
-    void carryOut(resetPassword(user.id), ({oneTimePassword}) => done({name: user.name, password: oneTimePassword}));
+    void carryOut(resetPassword(user.id), ({oneTimePassword}) => {
+      // The reset ends the administrator's own session, which hides this page.
+      if (isSelf) showOwnPassword(oneTimePassword);
+      else done({name: user.name, password: oneTimePassword});
+    });
   const setupCode = (): void =>
     void carryOut(issueSetupCode(user.id), (code) =>
       done({name: user.name, password: code.setupCode, isSetupCode: true}),
@@ -40,7 +45,6 @@ export function UserOrders({user, done}: UserOrdersProps): ReactNode {
     'reset-factor': () => void carryOut(userCommand(user.id, 'reset-second-factor'), () => done(null)),
     remove: () => void carryOut(removeUser(user.id), () => done(null)),
   };
-  const isSelf = account.id === user.id;
   return (
     <div className={style['orders']}>
       {said && <Note level="ok">{say('users.done')}</Note>}
@@ -66,7 +70,7 @@ export function UserOrders({user, done}: UserOrdersProps): ReactNode {
             <Button
               variant="default"
               size="xs"
-              onClick={() => void carryOut(changeUser(user.id, {disabled: !user.disabled}), () => done(null))}
+              onClick={() => void carryOut(changeUser(user, {disabled: !user.disabled}), () => done(null))}
             >
               {say(user.disabled ? 'users.enable' : 'users.disable')}
             </Button>

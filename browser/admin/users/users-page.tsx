@@ -1,33 +1,32 @@
 // The page that lists users and their roles.
 
-import {Button, TextInput} from '@mantine/core';
+import {Button} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useState} from 'react';
 import type {Account} from '../../shared/api/session.ts';
-import {listUsers} from '../../shared/api/users.ts';
+import {type ListedUser, listUsers} from '../../shared/api/users.ts';
 import {momentText} from '../../shared/jobs/job-table.tsx';
+import {useCursorPages} from '../../shared/kit/cursor-pages.tsx';
 import {type Column, DataTable} from '../../shared/kit/data-table.tsx';
+import {FilterField} from '../../shared/kit/filter-field.tsx';
 import {LevelMark} from '../../shared/kit/level-mark.tsx';
 import {PageHead} from '../../shared/kit/page-head.tsx';
 import {Panel} from '../../shared/kit/panel.tsx';
 import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
+import {type IssuedPassword, OneTimePassword} from '../../shared/session/one-time-password.tsx';
 import {useSay} from '../../shared/words/use-words.tsx';
-import {type IssuedPassword, OneTimePassword} from './one-time-password.tsx';
 import {UserDialog} from './user-dialog.tsx';
-
-const firstLimit = 50;
-const maxLimit = 200;
 
 type Open = {readonly kind: 'new'} | {readonly kind: 'edit'; readonly user: Account};
 
 export function UsersPage(): ReactNode {
   const say = useSay();
   const [query, setQuery] = useState('');
-  const [limit, setLimit] = useState(firstLimit);
+  const pages = useCursorPages({query});
   const [open, setOpen] = useState<Open | null>(null);
   const [given, setGiven] = useState<IssuedPassword | null>(null);
-  const resource = useResource(listUsers(query.trim(), limit));
+  const resource = useResource(listUsers(query.trim().slice(0, 64), pages.cursor));
   const done = (password: IssuedPassword | null): void => {
     setOpen(null);
     if (password !== null) setGiven(password);
@@ -36,37 +35,19 @@ export function UsersPage(): ReactNode {
   return (
     <>
       <PageHead title={say('users.title')}>
-        <TextInput
-          data-filter
-          type="search"
-          aria-label={say('users.filter')}
-          placeholder={say('users.filter')}
-          value={query}
-          onChange={(event) => setQuery(event.currentTarget.value)}
-        />
+        <FilterField size="sm" label={say('users.filter')} value={query} change={setQuery} />
         <Button onClick={() => setOpen({kind: 'new'})}>{say('users.add')}</Button>
       </PageHead>
       {given !== null && <OneTimePassword given={given} noted={() => setGiven(null)} />}
       <ResourceView resource={resource}>
         {({users, next}) => (
-          <Panel
-            title={say('users.title')}
-            flush
-            aside={
-              next !== null &&
-              limit < maxLimit && (
-                <Button variant="default" size="compact-xs" onClick={() => setLimit(maxLimit)}>
-                  {say('frame.more')}
-                </Button>
-              )
-            }
-          >
+          <Panel title={say('users.title')} flush aside={pages.buttons(next)}>
             <UserTable users={users} edit={(user) => setOpen({kind: 'edit', user})} />
           </Panel>
         )}
       </ResourceView>
       {open !== null && (
-        <UserDialog user={open.kind === 'edit' ? open.user : null} close={() => setOpen(null)} done={done} />
+        <UserDialog user={open.kind === 'edit' ? open.user : null} close={() => done(null)} done={done} />
       )}
     </>
   );
@@ -76,15 +57,16 @@ function UserTable({
   users,
   edit,
 }: {
-  readonly users: readonly Account[];
+  readonly users: readonly ListedUser[];
   readonly edit: (user: Account) => void;
 }): ReactNode {
   const say = useSay();
-  const columns: readonly Column<Account>[] = [
+  const columns: readonly Column<ListedUser>[] = [
     {title: say('users.name'), cell: (user) => <UserName user={user} />},
     {title: say('users.role'), cell: ({role}) => say(`role.${role}`)},
     {title: say('users.unix'), cell: ({unix}) => unix ?? '–'},
     {title: say('users.state'), cell: (user) => <UserState user={user} />},
+    {title: say('factor.title'), cell: ({secondFactor}) => say(secondFactor ? 'choice.on' : 'choice.off')},
     {
       title: say('users.last'),
       nowrap: true,
@@ -117,9 +99,11 @@ function UserName({user: {name, displayName}}: {readonly user: Account}): ReactN
   );
 }
 
-function UserState({user}: {readonly user: Account}): ReactNode {
+function UserState({user}: {readonly user: ListedUser}): ReactNode {
   const say = useSay();
   if (user.disabled) return <LevelMark level="none" word={say('users.disabled')} />;
+  if (user.locked === true) return <LevelMark level="critical" word={say('users.locked')} />;
+  if (user.locked === null) return <LevelMark level="unknown" />;
   if (user.mustChange) return <LevelMark level="warning" word={say('users.must-change')} />;
   return <LevelMark level="ok" word={say('users.active')} />;
 }

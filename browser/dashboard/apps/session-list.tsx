@@ -2,7 +2,7 @@
 
 import {Button, Group} from '@mantine/core';
 import {type ReactNode, useEffect, useState} from 'react';
-import {formatDuration, formatMoment} from '../../../src/base/core/quantity.ts';
+import {formatMoment} from '../../../src/base/core/quantity.ts';
 import {isSessionOver} from '../../../src/base/core/web/apps.ts';
 import {waitingReason} from '../../../src/base/text/job-reasons.ts';
 import {type App, type AppSession, endSession, extendSession, launchApp, listSessions} from '../../shared/api/apps.ts';
@@ -20,7 +20,7 @@ import {useMutation} from '../../shared/resource/use-mutation.ts';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {useSession} from '../../shared/session/use-session.tsx';
 import type {TextId} from '../../shared/words/catalogue.ts';
-import {useSay, useWords} from '../../shared/words/use-words.tsx';
+import {useSay, useTimeWords, useWords} from '../../shared/words/use-words.tsx';
 import style from './apps.module.css';
 
 const levels = {
@@ -76,6 +76,7 @@ export function SessionList({apps}: {readonly apps: readonly App[]}): ReactNode 
 type Seen = {readonly session: AppSession; readonly at: number | null};
 
 export function SessionFacts({session, at}: Seen): ReactNode {
+  const time = useTimeWords();
   const say = useSay();
   const {language} = useWords();
   const now = useSecond();
@@ -88,7 +89,7 @@ export function SessionFacts({session, at}: Seen): ReactNode {
           job?.startedAt &&
             say('apps.expected', {time: formatMoment(job.startedAt, Date.now(), localOffset(job.startedAt))}),
         ]
-      : [host, job?.timeLimitSeconds && say('apps.left', {time: formatDuration(Math.max(0, leftMs))})];
+      : [host, job?.timeLimitSeconds && say('apps.left', {time: time.duration(Math.max(0, leftMs))})];
   return !isSessionOver(session) && <span className="quiet">{facts.filter(Boolean).join(' · ')}</span>;
 }
 
@@ -105,6 +106,12 @@ function SessionRow({
   const {account} = useSession();
   // Slurm lets only its operators raise a time limit.
   const canExtend = state === 'running' && Boolean(job?.timeLimitSeconds) && hasRole(account.role, 'operator');
+  const [wasStopped, setStopped] = useState(false);
+  const isStopping = wasStopped && failure === null && !isSessionOver(session);
+  const stop = (): void => {
+    setStopped(true);
+    void order(endSession(id), done);
+  };
   const hasPages = state === 'running' && serve === 'http';
   useEffect(() => {
     if (hasPages) keepSignedIn();
@@ -121,11 +128,14 @@ function SessionRow({
     <article className={style['session']} aria-label={session.title[language]}>
       <Group gap="sm">
         <strong>{session.title[language]}</strong>
-        <LevelMark level={levels[state]} word={say(`apps.state.${state}`)} />
+        <LevelMark
+          level={isStopping ? 'info' : levels[state]}
+          word={say(isStopping ? 'session.stopping' : `apps.state.${state}`)}
+        />
         <SessionFacts session={session} at={at} />
         {state === 'failed' && <a href={contentHref(session.log)}>{say('apps.log')}</a>}
         <Group gap="xs" ml="auto">
-          {state === 'running' && (
+          {state === 'running' && !isStopping && (
             <Button component="a" size="xs" {...link}>
               {say('apps.open')}
             </Button>
@@ -135,11 +145,7 @@ function SessionRow({
           {isSessionOver(session) ? (
             button('apps.forget', endSession(id))
           ) : (
-            <ConfirmButton
-              label={say('apps.end')}
-              question={say('apps.end-ask')}
-              confirmed={() => void order(endSession(id), done)}
-            />
+            <ConfirmButton label={say('apps.end')} question={say('apps.end-ask')} confirmed={stop} />
           )}
         </Group>
       </Group>

@@ -2,12 +2,12 @@
 
 import {Button, Progress} from '@mantine/core';
 import type {ReactNode} from 'react';
-import {formatBytes, formatDuration} from '../../../src/base/core/quantity.ts';
+import {formatBytes} from '../../../src/base/core/quantity.ts';
 import type {Failure} from '../../shared/api/failure.ts';
 import {failureText} from '../../shared/api/failure.ts';
 import {LevelMark} from '../../shared/kit/level-mark.tsx';
 import {Panel} from '../../shared/kit/panel.tsx';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useSay, useTimeWords} from '../../shared/words/use-words.tsx';
 import type {Upload} from './upload-list.ts';
 import {
   cancelUpload,
@@ -94,6 +94,7 @@ function AllTaken({ids}: {readonly ids: readonly number[]}): ReactNode {
 }
 
 function OneUpload({upload}: {readonly upload: Upload}): ReactNode {
+  const time = useTimeWords();
   const say = useSay();
   const {name, path, size, sent, state, speed, failure} = upload;
   const share = size === 0 ? 100 : (100 * sent) / size;
@@ -112,7 +113,7 @@ function OneUpload({upload}: {readonly upload: Upload}): ReactNode {
         {state === 'done' ? formatBytes(size) : say('uploads.of', {sent: formatBytes(sent), size: formatBytes(size)})}
         {speed !== null &&
           left !== null &&
-          ` · ${say('uploads.speed', {speed: formatBytes(speed), left: formatDuration(left)})}`}
+          ` · ${say('uploads.speed', {speed: formatBytes(speed), left: time.duration(left)})}`}
       </span>
       {failure !== null && <Reason failure={failure} />}
       {state !== 'done' && <UploadControls upload={upload} />}

@@ -2,9 +2,7 @@
 
 import {useMantineColorScheme} from '@mantine/core';
 import type {ReactNode} from 'react';
-import {useState} from 'react';
 import {ChoiceRow} from '../../shared/kit/choice-row.tsx';
-import {Note} from '../../shared/kit/failure-note.tsx';
 import {PageHead} from '../../shared/kit/page-head.tsx';
 import {Panel} from '../../shared/kit/panel.tsx';
 import {PasswordForm} from '../../shared/session/password-form.tsx';
@@ -16,7 +14,6 @@ import {SecondFactorPanel} from './second-factor-panel.tsx';
 export function ProfilePage(): ReactNode {
   const say = useSay();
   const {account} = useSession();
-  const [changed, setChanged] = useState(false);
   return (
     <>
       <PageHead
@@ -35,12 +32,11 @@ export function ProfilePage(): ReactNode {
               <dd>{account.unix ?? say('profile.no-unix')}</dd>
             </dl>
           </Panel>
-          <LookPanel />
+          <PreferencesPanel />
         </div>
         <div className="stack">
           <Panel title={say('password.button')}>
-            {changed && <Note level="ok">{say('password.done')}</Note>}
-            {account.pam ? say('password.pam') : <PasswordForm name={account.name} changed={() => setChanged(true)} />}
+            {account.pam ? say('password.pam') : <PasswordForm name={account.name} />}
           </Panel>
           <SecondFactorPanel />
         </div>
@@ -49,7 +45,7 @@ export function ProfilePage(): ReactNode {
   );
 }
 
-function LookPanel(): ReactNode {
+function PreferencesPanel(): ReactNode {
   const say = useSay();
   const {language, choose} = useWords();
   const {colorScheme, setColorScheme} = useMantineColorScheme();

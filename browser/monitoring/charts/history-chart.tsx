@@ -66,6 +66,8 @@ type DrawingProps = {
 
 function Drawing({lines, span, format, title}: DrawingProps): ReactNode {
   const moment = (at: number): string => formatMoment(at, Date.now(), localOffset(at)).replace(/:\d\d$/, '');
+  // A count, such as the fault tolerance, gets no ticks between its values.
+  const isWhole = lines.rows.every((row) => Object.values(row).every((value) => Number.isInteger(value ?? 0)));
   const domain = [span.from * 1000, span.to * 1000];
   return (
     <div className={style['drawing']} role="img" aria-label={title}>
@@ -88,6 +90,7 @@ function Drawing({lines, span, format, title}: DrawingProps): ReactNode {
             stroke="none"
             tick={{fill: 'var(--quiet)', fontSize: 11}}
             tickCount={4}
+            allowDecimals={!isWhole}
           />
           <Tooltip
             labelFormatter={(at) => (typeof at === 'number' ? moment(at) : '')}

@@ -1,12 +1,15 @@
-// The events page, with all events and the alerts that await acknowledgement.
+// The events page, with the stored alerts and the events that arrive while it is open.
 
 import type {ReactNode} from 'react';
-import {listAcknowledgements} from '../../shared/api/acknowledgements.ts';
-import type {LiveEvent} from '../../shared/api/live-frames.ts';
+import {useEffect, useState} from 'react';
+import {alertChoices, listAlerts} from '../../shared/api/acknowledgements.ts';
 import {EventList} from '../../shared/events/event-list.tsx';
-import {FailureNote} from '../../shared/kit/failure-note.tsx';
+import {ChoiceRow} from '../../shared/kit/choice-row.tsx';
+import {useCursorPages} from '../../shared/kit/cursor-pages.tsx';
+import {FilterField} from '../../shared/kit/filter-field.tsx';
 import {PageHead} from '../../shared/kit/page-head.tsx';
 import {EmptyState, Panel} from '../../shared/kit/panel.tsx';
+import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import {useLive} from '../../shared/live/use-live.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {useSay} from '../../shared/words/use-words.tsx';
@@ -15,31 +18,51 @@ import {OpenAlert} from './open-alert.tsx';
 export function EventsPage(): ReactNode {
   const say = useSay();
   const {events} = useLive();
-  const {value, failure, again} = useResource(listAcknowledgements(), 10);
-  // If the acknowledgements are unavailable, all alerts are shown as open, with a note.
-  const acknowledged = new Map((value ?? []).map((one) => [one.id, one]));
-  const alerts = events.filter(isRaised);
-  const open = alerts.filter(({id}) => !acknowledged.has(id));
+  const [filter, setFilter] = useState<{text: string; show: (typeof alertChoices)[number]}>({text: '', show: 'all'});
+  const pages = useCursorPages(filter);
+  const resource = useResource(listAlerts({...filter, before: pages.cursor}), 10);
+  const {again} = resource;
+  const newestAlert = events.find(({event}) => event.kind === 'alert')?.id;
+  useEffect(() => {
+    if (newestAlert !== undefined) again();
+  }, [newestAlert, again]);
   return (
     <>
-      <PageHead title={say('events.title')} lead={say('events.lead')} />
+      <PageHead title={say('events.title')} lead={say('events.lead')}>
+        <FilterField
+          size="sm"
+          label={say('events.filter')}
+          value={filter.text}
+          change={(text) => setFilter({...filter, text})}
+        />
+        <ChoiceRow
+          label={say('events.alerts')}
+          options={alertChoices}
+          word={(one) => say(`events.show-${one}`)}
+          chosen={filter.show}
+          choose={(show) => setFilter({...filter, show})}
+        />
+      </PageHead>
       <div className="stack">
-        <Panel title={say('events.alerts')} flush tone={open.length > 0 ? 'warning' : undefined}>
-          {failure !== null && <FailureNote failure={failure} again={again} />}
-          {alerts.length === 0 && <EmptyState>{say('alerts.none')}</EmptyState>}
-          {[...open, ...alerts.filter(({id}) => acknowledged.has(id))].map((alert) => (
-            <OpenAlert key={alert.id} alert={alert} seen={acknowledged.get(alert.id) ?? null} said={again} />
-          ))}
-        </Panel>
+        <ResourceView resource={resource}>
+          {({alerts, next}) => (
+            <Panel
+              title={say('events.alerts')}
+              flush
+              tone={alerts.some(({acknowledged}) => acknowledged === null) ? 'warning' : undefined}
+              aside={pages.buttons(next)}
+            >
+              {alerts.length === 0 && <EmptyState>{say('events.no-alerts')}</EmptyState>}
+              {alerts.map((alert) => (
+                <OpenAlert key={alert.id} alert={alert} seen={alert.acknowledged} said={again} />
+              ))}
+            </Panel>
+          )}
+        </ResourceView>
         <Panel title={say('events.all')} flush>
           <EventList events={events} />
         </Panel>
       </div>
     </>
   );
-}
-
-/** Only raised alerts need acknowledgement. */
-function isRaised({event}: LiveEvent): boolean {
-  return event.kind === 'alert' && event.level !== null && event.level !== 'ok' && event.level !== 'info';
 }

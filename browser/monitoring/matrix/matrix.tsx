@@ -2,13 +2,12 @@
 
 import type {ReactNode} from 'react';
 import {translate} from '../../../src/base/core/message.ts';
-import {formatAge} from '../../../src/base/core/quantity.ts';
 import {type ServiceId, services} from '../../../src/base/core/service.ts';
 import type {CellStatus, Status} from '../../shared/api/status.ts';
 import {LevelMark, LevelSign} from '../../shared/kit/level-mark.tsx';
 import {bestTolerance, Pips} from '../../shared/kit/pips.tsx';
 import {Link} from '../../shared/route/router.tsx';
-import {useSay, useWords} from '../../shared/words/use-words.tsx';
+import {useSay, useTimeWords, useWords} from '../../shared/words/use-words.tsx';
 import style from './matrix.module.css';
 
 export function Matrix({status}: {readonly status: Status}): ReactNode {
@@ -91,6 +90,7 @@ function ServiceRow({service, hosts, status}: ServiceRowProps): ReactNode {
 
 /** A lost reading shows how long it has been lost. */
 function HostCell({cell, now}: {readonly cell: CellStatus | undefined; readonly now: number}): ReactNode {
+  const time = useTimeWords();
   const say = useSay();
   const {language} = useWords();
   if (cell === undefined) return <span className="quiet">{say('cell.nothing')}</span>;
@@ -98,6 +98,6 @@ function HostCell({cell, now}: {readonly cell: CellStatus | undefined; readonly 
   if (cell.reading !== 'lost')
     return <LevelMark level={cell.verdict} word={word === '' ? say(`level.${cell.verdict}`) : word} />;
   const lost =
-    cell.at === null ? say('cell.lost-never') : say('cell.lost', {age: formatAge(Math.max(0, now - cell.at))});
+    cell.at === null ? say('cell.lost-never') : say('cell.lost', {age: time.age(Math.max(0, now - cell.at))});
   return <LevelMark level={cell.verdict === 'ok' ? 'unknown' : cell.verdict} word={lost} />;
 }

@@ -1,8 +1,9 @@
-// The API for alert acknowledgements, which are stored in the cluster and shared by all users.
+// The API for alerts and their acknowledgements, which are stored in the cluster and shared by all users.
 
 import * as z from 'zod/mini';
 import type {ApiRequest} from './call-api.ts';
-import {object, string, timestamp} from './schema.ts';
+import {alertEvent} from './live-frames.ts';
+import {maybe, object, type PageFilter, queryOf, string, timestamp} from './schema.ts';
 
 const acknowledged = object({id: string, by: string, at: timestamp, comment: string});
 
@@ -10,8 +11,17 @@ export type Acknowledged = z.infer<typeof acknowledged>;
 
 const path = '/api/monitoring/acknowledgements';
 
-export function listAcknowledgements(): ApiRequest<readonly Acknowledged[]> {
-  return {path, schema: z.array(acknowledged)};
+const alertPage = object({
+  alerts: z.array(object({id: string, event: alertEvent, acknowledged: maybe(acknowledged)})),
+  next: maybe(z.number()),
+});
+
+export const alertChoices = ['all', 'unacknowledged'] as const;
+
+export function listAlerts(
+  filter: PageFilter & {readonly show: (typeof alertChoices)[number]},
+): ApiRequest<z.infer<typeof alertPage>> {
+  return {path: `/api/monitoring/alerts?${queryOf(filter)}`, schema: alertPage};
 }
 
 export function acknowledgeAlert(id: string, comment: string): ApiRequest<Acknowledged> {

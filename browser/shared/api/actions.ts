@@ -16,6 +16,7 @@ const field = object({
   kind: z.enum(['controller', 'node', 'service', 'choice', 'flag', 'text', 'number'] satisfies FieldKind[]),
   title: message,
   required: z._default(z.boolean(), false),
+  requiredIn: z._default(z.array(string), []),
   choices: maybe(z.array(string)),
   inMode: maybe(string),
 });

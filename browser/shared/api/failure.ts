@@ -1,7 +1,7 @@
 // Describes a failed request as plain data: an error from a service, or a problem in transit.
 
 import {isRecord} from '../../../src/base/core/json.ts';
-import type {TextId} from '../words/catalogue.ts';
+import {isTextId, type TextId} from '../words/catalogue.ts';
 
 export type Failure =
   /** An error reported by the service (docs/development/web-services.md#errors). */
@@ -54,8 +54,12 @@ type Say = (id: TextId, params?: Readonly<Record<string, string | number>>) => s
 
 export function failureText(failure: Failure, say: Say): {readonly what: string; readonly hint: string | null} {
   switch (failure.kind) {
-    case 'told':
-      return {what: failure.what, hint: failure.hint};
+    case 'told': {
+      // The service names an invalid field as the API does. The fields of a template keep the names of their author.
+      const label = `input.${failure.field?.replace(/^(options|template|slurm)\./g, '')}`;
+      const isNamed = failure.expected !== undefined && isTextId(label);
+      return {what: isNamed ? `${say(label)}: ${failure.expected}` : failure.what, hint: failure.hint};
+    }
     case 'network':
       return {what: say('failure.network'), hint: say('failure.network-hint')};
     case 'timeout':

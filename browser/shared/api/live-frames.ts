@@ -15,7 +15,7 @@ const jobEvent = object({
   was: maybe(string),
   at: timestamp,
 });
-const alertEvent = object({
+export const alertEvent = object({
   kind: z.enum(['alert']),
   code: string,
   where: string,

@@ -2,7 +2,7 @@
 
 import * as z from 'zod/mini';
 import type {ApiRequest} from './call-api.ts';
-import {maybe, object, string, timestamp} from './schema.ts';
+import {maybe, object, type PageFilter, queryOf, string, timestamp} from './schema.ts';
 
 const line = object({at: timestamp, host: string, unit: string, priority: z.number(), text: string});
 
@@ -12,7 +12,7 @@ const hostResult = object({host: string, why: maybe(string)});
 const logs = object({
   host: string,
   lines: z.array(line),
-  cut: z._default(z.boolean(), false),
+  next: maybe(z.number()),
   hosts: z.array(hostResult),
 });
 
@@ -21,12 +21,13 @@ export type Logs = z.infer<typeof logs>;
 
 export const logSpans = ['recent', '10min', '1h', '6h', '1d'] as const;
 
-export type LogFilter = {readonly span: (typeof logSpans)[number]; readonly priority: number; readonly host: string};
+export type LogFilter = PageFilter & {
+  readonly span: (typeof logSpans)[number];
+  readonly priority: number;
+  readonly host: string;
+  readonly unit: string;
+};
 
-export function getLogs({span, priority, host}: LogFilter): ApiRequest<Logs> {
-  return {
-    path: `/api/monitoring/logs?${new URLSearchParams({host, span, priority: String(priority)})}`,
-    schema: logs,
-    seconds: 30,
-  };
+export function getLogs(filter: LogFilter): ApiRequest<Logs> {
+  return {path: `/api/monitoring/logs?${queryOf(filter)}`, schema: logs, seconds: 45};
 }

@@ -2,7 +2,7 @@
 
 import * as z from 'zod/mini';
 import type {ApiRequest} from './call-api.ts';
-import {ignoredBody, maybe, object, string, text, timestamp} from './schema.ts';
+import {ignoredBody, maybe, object, type PageFilter, queryOf, string, text, timestamp} from './schema.ts';
 
 const listed = object({
   runId: string,
@@ -65,7 +65,7 @@ const auditEntry = object({
   operator: string,
   reason: maybe(string),
   title: text,
-  danger: maybe(string),
+  target: maybe(string),
   targets: z._default(z.array(string), []),
   result: string,
   tookMs: maybe(z.number()),
@@ -74,8 +74,6 @@ const auditEntry = object({
 const runs = object({
   /** The runs started from the portal on this controller. */
   runs: z.array(listed),
-  /** The audit log entries of all consoles and portal users, newest first. */
-  audit: z._default(z.array(auditEntry), []),
 });
 
 export type AuditEntry = z.infer<typeof auditEntry>;
@@ -83,6 +81,13 @@ export type Runs = z.infer<typeof runs>;
 
 export function listRuns(): ApiRequest<Runs> {
   return {path: '/api/monitoring/runs', schema: runs};
+}
+
+/** `unread` names the controllers whose replica could not be read. */
+const auditPage = object({entries: z.array(auditEntry), next: maybe(z.number()), unread: z.array(string)});
+
+export function listAudit(filter: PageFilter): ApiRequest<z.infer<typeof auditPage>> {
+  return {path: `/api/monitoring/audit?${queryOf(filter)}`, schema: auditPage, seconds: 80};
 }
 
 export function getRun(id: string): ApiRequest<ShownRun> {

@@ -59,3 +59,12 @@ export const param: Schema<Text | number> = z.union([
 
 /** For requests whose response body is not used. */
 export const ignoredBody: Schema<null> = z.transform(() => null);
+
+/** A query string without the parameters that are empty or null. */
+export function queryOf(parameters: Readonly<Record<string, string | number | null>>): URLSearchParams {
+  const given = Object.entries(parameters).filter(([, value]) => value !== null && value !== '');
+  return new URLSearchParams(given.map(([name, value]) => [name, String(value)]));
+}
+
+/** `before` is the `next` of the previous page, or null for the newest page. */
+export type PageFilter = {readonly text: string; readonly before: string | number | null};

@@ -2,19 +2,19 @@
 
 import {Button} from '@mantine/core';
 import type {ReactNode} from 'react';
-import {formatAge} from '../../../src/base/core/quantity.ts';
 import {useFreshness, useLive, useRetry} from '../live/use-live.tsx';
-import {useSay} from '../words/use-words.tsx';
+import {useSay, useTimeWords} from '../words/use-words.tsx';
 import style from './stale-banner.module.css';
 
 export function StaleBanner(): ReactNode {
+  const time = useTimeWords();
   const say = useSay();
   const {attempts, node, status} = useLive();
   const fresh = useFreshness();
   const retry = useRetry();
   // A brief network interruption is shown only in the status strip.
   if (fresh.kind !== 'stale' || (fresh.why === 'link' && fresh.ageMs < 4000)) return null;
-  const age = formatAge(fresh.ageMs);
+  const age = time.age(fresh.ageMs);
   const body =
     fresh.why === 'looks' ? say('live.stale-server', {node: node ?? '?', age}) : say('live.stale-body', {attempts});
   return (

@@ -3,13 +3,12 @@
 import {ActionIcon} from '@mantine/core';
 import {IconMenu2} from '@tabler/icons-react';
 import type {ReactNode} from 'react';
-import {formatAge} from '../../../src/base/core/quantity.ts';
 import type {Status} from '../api/status.ts';
 import {LevelMark} from '../kit/level-mark.tsx';
 import type {Freshness} from '../live/live-view.ts';
 import {useFreshness, useLive} from '../live/use-live.tsx';
 import type {Say} from '../words/use-words.tsx';
-import {useSay} from '../words/use-words.tsx';
+import {useSay, useTimeWords} from '../words/use-words.tsx';
 import style from './status-strip.module.css';
 
 type StatusStripProps = {
@@ -67,10 +66,11 @@ function Verdict({status, fresh}: {readonly status: Status | null; readonly fres
 }
 
 function LiveMark({fresh}: {readonly fresh: Freshness}): ReactNode {
+  const time = useTimeWords();
   const say = useSay();
   const {node} = useLive();
   const state = fresh.kind === 'live' ? 'live' : fresh.kind === 'waiting' ? 'connecting' : 'lost';
-  const detail = fresh.kind === 'waiting' ? '' : say('live.from', {node: node ?? '?', age: formatAge(fresh.ageMs)});
+  const detail = fresh.kind === 'waiting' ? '' : say('live.from', {node: node ?? '?', age: time.age(fresh.ageMs)});
   return (
     <span className={style['live']} data-state={state}>
       <span className={style['beat']} aria-hidden="true" />

@@ -2,11 +2,10 @@
 
 import {Skeleton} from '@mantine/core';
 import type {ReactNode} from 'react';
-import {formatAge} from '../../../src/base/core/quantity.ts';
 import {failureText} from '../api/failure.ts';
 import {useSecond} from '../live/use-live.tsx';
 import type {Resource} from '../resource/use-resource.ts';
-import {useSay} from '../words/use-words.tsx';
+import {useSay, useTimeWords} from '../words/use-words.tsx';
 import {FailureNote, Note} from './failure-note.tsx';
 
 type ResourceViewProps<T> = {
@@ -38,9 +37,10 @@ export function ResourceView<T>({resource, children, lines = 4}: ResourceViewPro
 }
 
 function StaleNote({resource}: {readonly resource: Resource<unknown>}): ReactNode {
+  const time = useTimeWords();
   const say = useSay();
   const now = useSecond();
   if (resource.failure === null || resource.at === null) return null;
   const {what} = failureText(resource.failure, say);
-  return <Note level="unknown">{say('frame.old-data', {what, age: formatAge(Math.max(0, now - resource.at))})}</Note>;
+  return <Note level="unknown">{say('frame.old-data', {what, age: time.age(Math.max(0, now - resource.at))})}</Note>;
 }

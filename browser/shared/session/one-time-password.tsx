@@ -2,9 +2,9 @@
 
 import {Button} from '@mantine/core';
 import type {ReactNode} from 'react';
-import {CommandLine} from '../../shared/kit/command-line.tsx';
-import {Note} from '../../shared/kit/failure-note.tsx';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {CommandLine} from '../kit/command-line.tsx';
+import {Note} from '../kit/failure-note.tsx';
+import {useSay} from '../words/use-words.tsx';
 
 export type IssuedPassword = {readonly name: string; readonly password: string; readonly isSetupCode?: true};
 

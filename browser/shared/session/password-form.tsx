@@ -6,7 +6,7 @@ import {useState} from 'react';
 import {callApi} from '../api/call-api.ts';
 import type {Failure} from '../api/failure.ts';
 import {ignoredBody} from '../api/schema.ts';
-import {FailureNote} from '../kit/failure-note.tsx';
+import {FailureNote, Note} from '../kit/failure-note.tsx';
 import {fieldFaults} from '../kit/field-faults.ts';
 import type {Say} from '../words/use-words.tsx';
 import {useSay} from '../words/use-words.tsx';
@@ -14,12 +14,13 @@ import {useSay} from '../words/use-words.tsx';
 /** The auth service enforces this too. Checking here saves a request. */
 const minPasswordLength = 12;
 
-type PasswordFormProps = {readonly name: string; readonly changed: () => void};
+type PasswordFormProps = {readonly name: string; readonly changed?: () => void};
 
 export function PasswordForm({name, changed}: PasswordFormProps): ReactNode {
   const say = useSay();
   const [fault, setFault] = useState<Fault | null>(null);
   const [failure, setFailure] = useState<Failure | null>(null);
+  const [isDone, setDone] = useState(false);
   const [busy, setBusy] = useState(false);
 
   const submit = async (event: FormEvent<HTMLFormElement>): Promise<void> => {
@@ -30,6 +31,7 @@ export function PasswordForm({name, changed}: PasswordFormProps): ReactNode {
     const wrong = faultOf(of('old'), of('new'), of('again'), say);
     setFault(wrong);
     setFailure(null);
+    setDone(false);
     if (wrong !== null) return;
     setBusy(true);
     const response = await callApi({
@@ -41,7 +43,8 @@ export function PasswordForm({name, changed}: PasswordFormProps): ReactNode {
     setBusy(false);
     if (response.kind === 'failed') return setFailure(response.failure);
     form.reset();
-    changed();
+    setDone(true);
+    changed?.();
   };
 
   const refused = fieldFaults(failure, ['old', 'new'], {'password-wrong': 'old', 'password-weak': 'new'});
@@ -49,6 +52,7 @@ export function PasswordForm({name, changed}: PasswordFormProps): ReactNode {
 
   return (
     <form className="stack" onSubmit={(event) => void submit(event)} noValidate>
+      {isDone && <Note level="ok">{say('password.done')}</Note>}
       {refused.rest !== null && <FailureNote failure={refused.rest} />}
       <input type="text" name="name" autoComplete="username" value={name} readOnly hidden />
       <PasswordInput name="old" label={say('password.old')} error={at('old')} autoComplete="current-password" />

@@ -13,6 +13,7 @@ import {useSay} from '../words/use-words.tsx';
 import {FirstPassword} from './first-password.tsx';
 import {LeavingPage} from './leaving-page.tsx';
 import {LoginPage} from './login-page.tsx';
+import {OneTimePassword} from './one-time-password.tsx';
 import {OtherAccountPage} from './other-account-page.tsx';
 import {OutsideFrame} from './outside-frame.tsx';
 import {isSignOutPending, requestSignOut} from './sign-out.ts';
@@ -35,7 +36,18 @@ type Gate =
  */
 export function SessionGate({children}: {readonly children: ReactNode}): ReactNode {
   const {gate, owner, front, look, arrive, leave, showLogin} = useGate();
-  const session = useMemo(() => (owner === null ? null : {account: owner, signOut: leave}), [owner, leave]);
+  const say = useSay();
+  const [password, showOwnPassword] = useState<string | null>(null);
+  const session = useMemo(
+    () => (owner === null ? null : {account: owner, signOut: leave, showOwnPassword}),
+    [owner, leave],
+  );
+  if (password !== null)
+    return (
+      <OutsideFrame title={say('users.reset')}>
+        <OneTimePassword given={{name: owner?.name ?? '', password}} noted={front} />
+      </OutsideFrame>
+    );
   const isOpen = gate.kind === 'in' && owner?.mustChange === false;
   return (
     <>

@@ -3,7 +3,12 @@
 import {createContext, useContext} from 'react';
 import type {Account} from '../api/session.ts';
 
-export type Session = {readonly account: Account; readonly signOut: () => void};
+export type Session = {
+  readonly account: Account;
+  readonly signOut: () => void;
+  /** Shows the user's own new one-time password in place of all pages, until it has been noted. */
+  readonly showOwnPassword: (password: string) => void;
+};
 
 export const SessionContext = createContext<Session | null>(null);
 

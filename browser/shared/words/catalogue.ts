@@ -8,6 +8,7 @@ import {chartTexts} from './charts.ts';
 import {fileTexts} from './files.ts';
 import {findingPageTexts} from './findings.ts';
 import {frameTexts} from './frame.ts';
+import {inputTexts} from './inputs.ts';
 import {jobTexts} from './jobs.ts';
 import {monitoringTexts} from './monitoring.ts';
 import {myOverviewTexts} from './my-overview.ts';
@@ -27,6 +28,7 @@ export const pageTexts = {
   ...jobTexts,
   ...appTexts,
   ...fileTexts,
+  ...inputTexts,
   ...adminTexts,
   ...chartTexts,
   ...reportPageTexts,
@@ -35,6 +37,10 @@ export const pageTexts = {
 const texts = {...uiTexts, ...pageTexts};
 
 export type TextId = keyof typeof texts;
+
+export function isTextId(id: string): id is TextId {
+  return Object.hasOwn(texts, id);
+}
 
 export function textOf(language: Language, id: TextId, params: Params = {}): string {
   return fillPlaceholders(texts[id], language, params);

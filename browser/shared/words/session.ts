@@ -50,7 +50,11 @@ export const sessionTexts = {
     en: 'Too many failed attempts. This account is temporarily locked. An administrator can unlock it.',
     ko: '비밀번호를 너무 많이 틀려 계정이 잠시 잠겼습니다. 관리자가 해제할 수 있습니다.',
   },
-  'login.ended': {en: 'Your session has expired. Sign in again.', ko: '세션이 만료되었습니다. 다시 로그인하세요.'},
+  'login.ended': {
+    en: 'Your session has ended, because it expired or your account was changed. Sign in again.',
+    ko: '세션이 만료되었거나 계정이 변경되어 로그아웃되었습니다. 다시 로그인하세요.',
+  },
+  'session.stopping': {en: 'stopping', ko: '중지하는 중'},
   'login.needed': {en: 'Enter your user name and password.', ko: '사용자 이름과 비밀번호를 입력하세요.'},
   'login.lead': {en: 'Head node cluster', ko: '헤드 노드 클러스터'},
   'login.checking': {en: 'Checking your session …', ko: '로그인 상태를 확인하는 중 …'},

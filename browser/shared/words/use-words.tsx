@@ -3,9 +3,11 @@
 import type {ReactNode} from 'react';
 import {createContext, useCallback, useContext, useEffect, useMemo, useState} from 'react';
 import type {Language, Params} from '../../../src/base/core/message.ts';
+import {formatAge, formatDuration} from '../../../src/base/core/quantity.ts';
 import type {TextId} from './catalogue.ts';
 import {textOf} from './catalogue.ts';
 import {chosenLanguage, keepLanguage} from './languages.ts';
+import {inLocalUnits} from './local-units.ts';
 
 type Words = {readonly language: Language; readonly choose: (language: Language) => void};
 
@@ -38,4 +40,13 @@ export type Say = (id: TextId, params?: Params) => string;
 export function useSay(): Say {
   const {language} = useWords();
   return useCallback((id, params) => textOf(language, id, params), [language]);
+}
+
+/** Formats milliseconds as a duration or as an age, in the user's language. */
+export function useTimeWords(): Readonly<Record<'duration' | 'age', (ms: number) => string>> {
+  const {language} = useWords();
+  return {
+    duration: (ms) => inLocalUnits(formatDuration(ms), language),
+    age: (ms) => inLocalUnits(formatAge(ms), language),
+  };
 }

@@ -17,7 +17,7 @@ type JobInput = InputOf<'slurm-job'>;
 const maxJobsPerPlan = 500;
 
 /** Splits the list at its commas, and checks that each item is a job ID as squeue prints it. */
-function jobIds({job: list, mode}: JobInput): readonly string[] {
+export function jobIds({job: list, mode}: {readonly job: string; readonly mode: string}): readonly string[] {
   const items = parseJobId(list) === null ? list.match(/(?:\[[^\]]*\]|[^,])+/g) : null;
   const ids = [...new Set((items ?? [list]).map((item) => item.trim()))];
   if (ids.length > maxJobsPerPlan)

@@ -26,6 +26,8 @@ export type AttemptStore = {
   readonly forget: (count: AttemptCount) => Promise<void>;
   /** Reverts one charge. A counter that reaches zero is deleted. */
   readonly refund: (count: AttemptCount) => Promise<void>;
+  /** Whether the name must wait, at any address. */
+  readonly isLocked: (name: string, now: number) => Promise<boolean>;
   /** Unlocks a name for all addresses. */
   readonly lift: (name: string) => Promise<void>;
 };
@@ -87,6 +89,10 @@ export function redisAttempts(redis: () => WebRedis): AttemptStore {
       Number(await redis().eval(chargeScript, 1, key, field, now, free, firstWaitMs, maxWaitMs, forgetMs)),
     forget: async ({key, field}) => void (await redis().hdel(key, `${field}:count`, `${field}:until`)),
     refund: async ({key, field}) => void (await redis().eval(refundScript, 1, key, field)),
+    isLocked: async (name, now) =>
+      Object.entries(await redis().hgetall(nameKey(name))).some(
+        ([field, until]) => field.endsWith(':until') && Number(until) > now,
+      ),
     lift: async (name) => void (await redis().del(nameKey(name))),
   };
 }

@@ -15,6 +15,7 @@ import {decideRefresh, idleMs, type Session, type SessionStore} from './session-
 import {accessSeconds, type RefreshToken, type RefreshTokens, type SignToken} from './tokens.ts';
 import type {UnixAccounts} from './unix-accounts.ts';
 import {hasProvider, isPamUser, type ShownUser, shownUser, type User, type UserStore} from './user.ts';
+import type {UserHistory} from './user-history.ts';
 
 /** The response when a session starts or is refreshed. */
 export type SessionResponse = {
@@ -184,6 +185,7 @@ function agentOf(request: FastifyRequest): string {
 export type AuthDeps = {
   readonly context: WebContext;
   readonly users: UserStore;
+  readonly history: UserHistory;
   readonly sessions: SessionStore;
   readonly attempts: AttemptStore;
   readonly accounts: UnixAccounts;

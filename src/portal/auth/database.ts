@@ -218,3 +218,16 @@ export async function ensureSchema(galera: GaleraPool): Promise<boolean> {
     return true;
   });
 }
+
+const noSuchTable = 1146;
+
+/** A table is missing if the database was down when Auth started, or if an older backup has been restored since. */
+export async function withTables<T>(galera: GaleraPool, run: 'read' | 'transaction', work: Work<T>): Promise<T> {
+  try {
+    return await galera[run](work);
+  } catch (error) {
+    if (numberOf(error) !== noSuchTable) throw error;
+    await ensureSchema(galera);
+    return galera[run](work);
+  }
+}

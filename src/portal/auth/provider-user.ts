@@ -9,6 +9,7 @@ import {type AuthDeps, inRedis} from './browser-session.ts';
 import {highestRole} from './group-roles.ts';
 import {type Identity, IdentityRefused} from './identity.ts';
 import {type User, userNameSchema} from './user.ts';
+import {recordChange} from './user-history.ts';
 
 /** The length of the column `oidc_subject`. */
 const maxSubjectLength = 255;
@@ -99,10 +100,11 @@ async function linkUser(deps: AuthDeps, identity: Identity, role: Role | undefin
 type WantedUser = {readonly name: string; readonly role: Role; readonly subject: string};
 
 /** The user and the link are one row, so no user is left behind that someone else could claim. */
-async function addUser({users, accounts, context}: AuthDeps, {name, role, subject}: WantedUser): Promise<void> {
+async function addUser(deps: AuthDeps, {name, role, subject}: WantedUser): Promise<void> {
+  const {users, accounts, context} = deps;
   const add = async (unix: string | null): Promise<boolean> => {
     const isAdded = await succeeds(users.add({name, displayName: '', role, unix}, null, false, subject), 'user-exists');
-    if (isAdded) context.log('info', 'user-added', {user: name, role, unix, by: 'groups'});
+    if (isAdded) await recordChange(deps, 'user-added', {user: name, by: 'groups', details: {role, unix}});
     return isAdded;
   };
   const {bind_unix, strip_domain} = context.settings.groups ?? {};
@@ -121,7 +123,7 @@ export async function changeRole(deps: AuthDeps, user: User, role: Role): Promis
   if (!(await succeeds(changing, 'last-admin'))) return 'last-admin';
   const changed = await changing;
   if (changed === undefined) throw new WebRefusal('user-unknown');
-  deps.context.log('info', 'user-changed', {user: user.name, role, by: 'groups'});
+  await recordChange(deps, 'user-changed', {user: user.name, by: 'groups', details: {role}});
   await inRedis(() => deps.sessions.raiseEpoch(changed.id, changed.epoch));
   return changed;
 }
@@ -132,7 +134,7 @@ export async function changeRole(deps: AuthDeps, user: User, role: Role): Promis
  */
 async function revokeAccess(deps: AuthDeps, user: User): Promise<void> {
   const epoch = await deps.users.setPassword(user.id, null, false);
-  deps.context.log('info', 'user-signed-out', {user: user.name, by: 'groups'});
+  await recordChange(deps, 'user-signed-out', {user: user.name, by: 'groups'});
   await inRedis(() => deps.sessions.raiseEpoch(user.id, epoch));
   await changeRole(deps, user, 'user');
 }

@@ -17,12 +17,13 @@ import {redisSessionStore} from './session-store.ts';
 import {sqlUserStore} from './sql-user-store.ts';
 import {makeSignToken, refreshTokens} from './tokens.ts';
 import {unixAccounts} from './unix-accounts.ts';
+import {sqlUserHistory} from './user-history.ts';
 import {addUserRoutes} from './user-routes.ts';
 
 /** Everything outside this process, which tests replace. */
 export type AuthStores = Pick<
   AuthDeps,
-  'users' | 'sessions' | 'attempts' | 'accounts' | 'passwords' | 'pam' | 'secondFactors'
+  'users' | 'history' | 'sessions' | 'attempts' | 'accounts' | 'passwords' | 'pam' | 'secondFactors'
 >;
 
 export const registerAuth: RegisterService = async (app, context) => {
@@ -67,6 +68,7 @@ async function openStores(
   return {
     stores: {
       users: sqlUserStore(galera),
+      history: sqlUserHistory(galera),
       sessions: redisSessionStore(redis),
       attempts: redisAttempts(redis),
       accounts: unixAccounts,

@@ -23,6 +23,7 @@ import {checkNewPassword, maxPasswordLength} from './passwords.ts';
 import {allRefreshTokens, refreshTokenIn} from './refresh-cookies.ts';
 import {requiresSecondFactor} from './second-factor/factor.ts';
 import {isPamUser, shownUser, shownUserSchema, type User, userNameSchema} from './user.ts';
+import {recordChange} from './user-history.ts';
 
 const password = z
   .string()
@@ -109,9 +110,9 @@ function addOwnRoutes(app: WebApp, deps: AuthDeps): void {
       checkNewPassword(next, {name: user.name, old: current});
       const hash = await deps.passwords.hash(next);
       const epoch = await deps.users.setPassword(user.id, hash, false);
+      await recordChange(deps, 'password-changed', {user: user.name, by: user.name, from: request.ip});
       await inRedis(() => deps.sessions.raiseEpoch(user.id, epoch));
       await inRedis(() => deps.sessions.end(claims.sid));
-      deps.context.log('info', 'password-changed', {user: user.name, from: request.ip});
       return beginSession(deps, {...user, epoch, mustChange: false}, request, reply);
     },
   );

@@ -5,7 +5,7 @@ import * as z from 'zod';
 import {roles} from '../../base/core/web/accounts.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {type GaleraPool, numberOf} from './database.ts';
-import type {NewUser, User, UserChange, UserStore} from './user.ts';
+import {checkUnchanged, type NewUser, type User, type UserChange, type UserStore} from './user.ts';
 
 const duplicateKey = 1062;
 
@@ -52,7 +52,7 @@ export function sqlUserStore(galera: GaleraPool): UserStore {
     shownById: (id) => read((sql) => oneUser(sql, 'id = ?', id, selectAtOnce)),
     list: ({after, query, limit}) => read((sql) => listUsers(sql, after, query, limit)),
     add: (user, hash, mustChange, subject) => transaction((sql) => addUser(sql, user, hash, mustChange, subject)),
-    change: (id, change) => transaction((sql) => changeUser(sql, id, change)),
+    change: (id, change, was) => transaction((sql) => changeUser(sql, id, change, was)),
     remove: (id) => transaction((sql) => removeUser(sql, id)),
     setPassword: (id, hash, mustChange) =>
       transaction(async (sql) => {
@@ -126,9 +126,15 @@ async function addUser(
   return String(done.insertId);
 }
 
-async function changeUser(sql: PoolConnection, id: string, change: UserChange): Promise<User | undefined> {
+async function changeUser(
+  sql: PoolConnection,
+  id: string,
+  change: UserChange,
+  was?: UserChange,
+): Promise<User | undefined> {
   const before = await oneUser(sql, 'id = ? FOR UPDATE', id);
   if (before === undefined) return undefined;
+  checkUnchanged(before, was);
   const after: User = {
     ...before,
     displayName: change.displayName ?? before.displayName,

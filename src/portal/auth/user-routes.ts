@@ -4,9 +4,11 @@ import type {FastifyRequest} from 'fastify';
 import * as z from 'zod';
 import type {WebApp} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
+import {firstPage, pageFields} from '../metrics/time-pages.ts';
 import {callerOf} from '../session/gate.ts';
 import {type AuthDeps, inRedis} from './browser-session.ts';
 import {makeOneTimePassword} from './passwords.ts';
+import {maxFailures} from './second-factor/factor.ts';
 import {setupCodeOf} from './second-factor/setup-code.ts';
 import {
   hasProvider,
@@ -17,6 +19,7 @@ import {
   type User,
   userChangeSchema,
 } from './user.ts';
+import {recordChange, type UserEvent} from './user-history.ts';
 
 const idSchema = z.object({id: z.string().regex(/^[1-9]\d{0,18}$/)});
 const listSchema = z.object({
@@ -24,6 +27,8 @@ const listSchema = z.object({
   query: z.string().max(64).default(''),
   limit: z.coerce.number().int().min(1).max(200).default(50),
 });
+const listedUserSchema = shownUserSchema.extend({secondFactor: z.boolean(), locked: z.boolean().nullable()});
+const changesPerPage = 50;
 /** An `outside` user has no password and signs in through the identity provider. */
 const addedUserSchema = newUserSchema.extend({outside: z.boolean().default(false)});
 
@@ -38,14 +43,17 @@ export function addUserRoutes(app: WebApp, deps: AuthDeps): void {
       onRequest,
       schema: {
         querystring: listSchema,
-        response: {200: z.object({users: z.array(shownUserSchema), next: z.string().nullable()})},
+        response: {200: z.object({users: z.array(listedUserSchema), next: z.string().nullable()})},
       },
     },
     async (request) => {
       const {after, query, limit} = request.query;
       const found = await deps.users.list({after, query, limit: limit + 1});
       const users = found.slice(0, limit);
-      return {users: users.map(shownUser), next: found.length > limit ? (users.at(-1)?.name ?? null) : null};
+      return {
+        users: await withSignInState(deps, users),
+        next: found.length > limit ? (users.at(-1)?.name ?? null) : null,
+      };
     },
   );
   app.post(
@@ -58,13 +66,20 @@ export function addUserRoutes(app: WebApp, deps: AuthDeps): void {
       const hash = password === undefined ? null : await deps.passwords.hash(password);
       const id = await deps.users.add(wanted, hash, password !== undefined);
       const user = await existing(deps, id);
-      audit(deps, request, 'user-added', user, {role: user.role, unix: user.unix});
+      await audit(deps, request, 'user-added', user, {role: user.role, unix: user.unix});
       return reply.status(201).send({user: shownUser(user), oneTimePassword: password?.reveal() ?? null});
     },
   );
   app.get('/users/:id', {onRequest, schema: {params: idSchema, response: {200: shownUserSchema}}}, async (request) =>
     shownUser(await existing(deps, request.params.id)),
   );
+  app.get('/user-changes', {onRequest, schema: {querystring: z.object(pageFields)}}, async (request) => {
+    const {records, next} = firstPage(
+      await deps.history.list({...request.query, limit: 2 * changesPerPage}),
+      changesPerPage,
+    );
+    return {changes: records, next};
+  });
   addChangeRoutes(app, deps);
   addSignInRoutes(app, deps);
 }
@@ -74,21 +89,29 @@ function addChangeRoutes(app: WebApp, deps: AuthDeps): void {
   const params = idSchema;
   app.patch(
     '/users/:id',
-    {onRequest, schema: {params, body: userChangeSchema, response: {200: shownUserSchema}}},
+    {
+      onRequest,
+      schema: {
+        params,
+        body: userChangeSchema.extend({was: userChangeSchema.optional()}),
+        response: {200: shownUserSchema},
+      },
+    },
     async (request) => {
-      await checkAccount(deps, request.body.unix ?? null);
-      const user = await deps.users.change(request.params.id, request.body);
+      const {was, ...change} = request.body;
+      await checkAccount(deps, change.unix ?? null);
+      const user = await deps.users.change(request.params.id, change, was);
       if (user === undefined) throw new WebRefusal('user-unknown');
+      await audit(deps, request, 'user-changed', user, change);
       await inRedis(() => deps.sessions.raiseEpoch(user.id, user.epoch));
-      audit(deps, request, 'user-changed', user, request.body);
       return shownUser(user);
     },
   );
   app.delete('/users/:id', {onRequest, schema: {params, response: {204: z.null()}}}, async (request, reply) => {
     const user = await deps.users.remove(request.params.id);
     if (user === undefined) throw new WebRefusal('user-unknown');
+    await audit(deps, request, 'user-removed', user);
     await inRedis(() => deps.sessions.raiseEpoch(user.id, user.epoch + 1));
-    audit(deps, request, 'user-removed', user);
     await deps.secondFactors.remove(user.id);
     return reply.status(204).send();
   });
@@ -106,23 +129,23 @@ function addSignInRoutes(app: WebApp, deps: AuthDeps): void {
     if (isPamUser(before) && pam !== undefined) throw new WebRefusal('pam-password');
     const password = makeOneTimePassword();
     const epoch = await deps.users.setPassword(id, await deps.passwords.hash(password), true);
-    await inRedis(() => deps.sessions.raiseEpoch(id, epoch));
     const user = await existing(deps, id);
-    audit(deps, request, 'password-reset', user);
+    await audit(deps, request, 'password-reset', user);
+    await inRedis(() => deps.sessions.raiseEpoch(id, epoch));
     return {user: shownUser(user), oneTimePassword: password.reveal()};
   });
   app.post('/users/:id/sign-out', {onRequest, schema: {params, response: {204: z.null()}}}, async (request, reply) => {
     const user = await existing(deps, request.params.id);
     const epoch = await deps.users.signOut(user.id);
+    await audit(deps, request, 'user-signed-out', user);
     await inRedis(() => deps.sessions.raiseEpoch(user.id, epoch));
-    audit(deps, request, 'user-signed-out', user);
     return reply.status(204).send();
   });
   app.post('/users/:id/unlock', {onRequest, schema: {params, response: {204: z.null()}}}, async (request, reply) => {
     const user = await existing(deps, request.params.id);
     await inRedis(() => deps.attempts.lift(user.name));
     await deps.secondFactors.update(user.id, async (factor) => ({next: {...factor, failures: 0}}));
-    audit(deps, request, 'user-unlocked', user);
+    await audit(deps, request, 'user-unlocked', user);
     return reply.status(204).send();
   });
   app.post(
@@ -130,7 +153,7 @@ function addSignInRoutes(app: WebApp, deps: AuthDeps): void {
     {onRequest, schema: {params, response: {200: z.object({setupCode: z.string()})}}},
     async (request) => {
       const user = await existing(deps, request.params.id);
-      audit(deps, request, 'setup-code-issued', user);
+      await audit(deps, request, 'setup-code-issued', user);
       return {setupCode: (await setupCodeOf(deps.context, user)).reveal()};
     },
   );
@@ -140,7 +163,7 @@ function addSignInRoutes(app: WebApp, deps: AuthDeps): void {
     async (request, reply) => {
       const user = await existing(deps, request.params.id);
       await deps.secondFactors.remove(user.id);
-      audit(deps, request, 'second-factor-reset', user);
+      await audit(deps, request, 'second-factor-reset', user);
       // The lost device may still have a session.
       const epoch = await deps.users.signOut(user.id);
       await inRedis(() => deps.sessions.raiseEpoch(user.id, epoch));
@@ -161,8 +184,20 @@ async function checkAccount(deps: AuthDeps, account: string | null): Promise<voi
   if (why !== undefined) throw new WebRefusal('unix-account-unfit', {account, why});
 }
 
-/** Logs an administrator's change in this controller's systemd journal. */
-function audit(deps: AuthDeps, request: FastifyRequest, event: string, user: User, more: object = {}): void {
-  const by = callerOf(request).claims.name;
-  deps.context.log('info', event, {...more, user: user.name, by, from: request.ip});
+function audit(deps: AuthDeps, request: FastifyRequest, event: UserEvent, user: User, details = {}): Promise<void> {
+  return recordChange(deps, event, {user: user.name, by: callerOf(request).claims.name, from: request.ip, details});
+}
+
+/** `locked` is null if Redis, which counts the failed sign-ins, does not respond. */
+async function withSignInState({secondFactors, attempts, context}: AuthDeps, users: readonly User[]) {
+  const failures = await secondFactors.failuresOf(users.map(({id}) => id));
+  return Promise.all(
+    users.map(async (user) => ({
+      ...shownUser(user),
+      secondFactor: failures.has(user.id),
+      locked:
+        (failures.get(user.id) ?? 0) >= maxFailures ||
+        (await attempts.isLocked(user.name, context.now()).catch(() => null)),
+    })),
+  );
 }

@@ -3,6 +3,7 @@
 import * as z from 'zod';
 import {type Role, roles} from '../../base/core/web/accounts.ts';
 import {expects} from '../../base/text/web/field-rules.ts';
+import {WebRefusal} from '../app/web-refusal.ts';
 import {unixNameSchema} from '../session/verify-token.ts';
 
 /**
@@ -100,6 +101,12 @@ export const userChangeSchema = z.strictObject({
 });
 export type UserChange = z.output<typeof userChangeSchema>;
 
+/** Throws `user-changed` if an edit is based on values that someone else has changed since. */
+export function checkUnchanged(user: User, was: UserChange = {}): void {
+  if (userChangeSchema.keyof().options.some((key) => was[key] !== undefined && was[key] !== user[key]))
+    throw new WebRefusal('user-changed');
+}
+
 /**
  * Every method rejects with `user-store-down` if no database node responds. Changes can also reject with `user-exists`
  * or `last-admin`.
@@ -121,9 +128,9 @@ export type UserStore = {
   readonly add: (user: NewUser, passwordHash: string | null, mustChange: boolean, subject?: string) => Promise<string>;
   /**
    * A change of role, Unix account or enabled state raises the epoch. Resolves to the updated user, or undefined if
-   * there is none.
+   * there is none. Rejects with `user-changed` unless the user still has the values of `was`.
    */
-  readonly change: (id: string, change: UserChange) => Promise<User | undefined>;
+  readonly change: (id: string, change: UserChange, was?: UserChange) => Promise<User | undefined>;
   readonly remove: (id: string) => Promise<User | undefined>;
   /** Raises the epoch, and resolves to the new one. A null hash removes the password. */
   readonly setPassword: (id: string, hash: string | null, mustChange: boolean) => Promise<number>;

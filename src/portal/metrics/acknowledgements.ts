@@ -4,13 +4,13 @@
 import * as z from 'zod';
 import type {WebApp, WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
-import {compareIds, isEventId} from '../realtime/event-store.ts';
+import {alertsKept, compareIds, isEventId} from '../realtime/event-store.ts';
 import {callerOf} from '../session/gate.ts';
 
 /** The key shares the event stream's hash tag, because acknowledgements refer to its entries. */
 const key = 'hpcha:web:{events}:acknowledged';
-const maxEntries = 500;
-const ttlSeconds = 30 * 24 * 3600;
+const maxEntries = alertsKept;
+export const ttlSeconds = 30 * 24 * 3600;
 
 export const acknowledgedSchema = z.object({
   /** The alert's ID in the event stream. */
@@ -91,7 +91,7 @@ export function serveAcknowledgements(app: WebApp, context: WebContext, retained
 }
 
 /** Reports a Redis failure explicitly, so that the page does not show the alerts as unacknowledged. */
-async function refuseIfUnavailable<T>(work: () => Promise<T>): Promise<T> {
+export async function refuseIfUnavailable<T>(work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (cause) {

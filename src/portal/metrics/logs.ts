@@ -1,50 +1,27 @@
 // The operator routes for the controllers' systemd journals and for the configuration without its secrets. The local
-// journal is read through the look helper, and remote ones through the peer's metrics service.
+// journal is read through the act helper, and remote ones through the peer's metrics service.
 
 import * as z from 'zod';
 import type {Text} from '../../base/core/message.ts';
 import {httpRequest, isSuccess} from '../../base/system/http-request.ts';
-import {expects} from '../../base/text/web/field-rules.ts';
 import {publicConfigText, secretValues} from '../../engine/config/public-config.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
-import type {HostReader} from '../../engine/transport/host.ts';
-import {parseLogLine} from '../../probes/parse-log-line.ts';
-import {logCommand} from '../../probes/streams.ts';
 import type {WebApp, WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
+import type {callActHelper} from '../helpers/operations/act-protocol.ts';
 import {callerOf} from '../session/gate.ts';
 import type {WebSettings} from '../settings.ts';
+import {unexpected} from './action-routes.ts';
+import {type Journal, type JournalLine, journalQuery, journalSchema, linesPerPage} from './journal-query.ts';
+import {firstPage} from './time-pages.ts';
 
-export const maxLines = 2_000;
 /** This exceeds the peer's own journal timeout. */
-const peerMs = 15_000;
+const peerMs = 30_000;
 const maxResponseBytes = 8 * 2 ** 20;
 
-export const logQuery = z.object({
-  /** A hostname or `all`. The default is the responding controller. */
-  host: z.string().max(64).optional(),
-  span: z.enum(['recent', '10min', '1h', '6h', '1d']).default('recent'),
-  unit: z
-    .string()
-    .regex(/^[\w@.-]{1,80}$/, expects('unit'))
-    .optional(),
-  /** The lowest syslog severity to include. */
-  priority: z.coerce.number().int().min(0).max(7).optional(),
-  text: z.string().max(200).optional(),
-});
+/** `host` is a hostname or `all`. The default is the responding controller. */
+export const logQuery = journalQuery.extend({host: z.string().max(64).optional()});
 export type LogQuery = z.output<typeof logQuery>;
-
-const lineSchema = z.object({
-  at: z.number(),
-  host: z.string(),
-  unit: z.string(),
-  priority: z.number(),
-  text: z.string(),
-});
-export type JournalLine = z.output<typeof lineSchema>;
-
-const journalSchema = z.object({lines: z.array(lineSchema), cut: z.boolean()});
-export type Journal = z.output<typeof journalSchema>;
 
 /** One controller's journal, or why it could not be read. An unreadable journal is never shown as an empty one. */
 export type JournalOf = {readonly host: string} & (
@@ -95,44 +72,51 @@ export async function journalOf(host: string, ask: () => Promise<Journal>): Prom
 export function mergeJournals(parts: readonly JournalOf[]): {
   readonly lines: readonly JournalLine[];
   readonly cut: boolean;
+  /** The `before` of the next page, or null if there is none. */
+  readonly next: number | null;
   readonly hosts: readonly {readonly host: string; readonly why: Text | null}[];
 } {
   const seen = parts.flatMap((part) => (part.kind === 'seen' ? [part] : []));
-  const lines = seen.flatMap((part) => part.lines).sort((a, b) => b.at - a.at);
+  // A journal that was cut has unread lines before its last one, so the page must end there at the latest.
+  const ends = seen.flatMap(({cut, lines}) => (cut ? (lines.at(-1)?.at ?? []) : []));
+  const end = Math.max(...ends);
+  const merged = seen.flatMap(({lines}) => lines.filter(({at}) => at >= end)).sort((a, b) => b.at - a.at);
+  const page = firstPage(merged, linesPerPage);
+  const next = page.next ?? (ends.length === 0 ? null : end);
   return {
-    lines: lines.slice(0, maxLines),
-    cut: lines.length > maxLines || seen.some(({cut}) => cut),
+    lines: page.records,
+    cut: next !== null,
+    next,
     hosts: parts.map((part) => ({host: part.host, why: part.kind === 'lost' ? part.why : null})),
   };
 }
-
-const logMs = 12_000;
 
 export function serveLogsAndConfig(
   app: WebApp,
   context: WebContext,
   config: ClusterConfig,
-  reader: HostReader,
+  act: typeof callActHelper,
   askPeer: FetchPeerJournal = peerJournals(context.service.port, context.service.path),
 ): void {
   const {gate, settings} = context;
   app.get('/logs', {onRequest: gate.requireRole('operator'), schema: {querystring: logQuery}}, async (request) => {
-    const {query} = request;
-    const {host = settings.node, span} = query;
+    const {host = settings.node, ...query} = request.query;
     const chosen = settings.controllers.filter(({hostname}) => host === 'all' || hostname === host);
     if (chosen.length === 0) throw new WebRefusal('log-elsewhere', {node: settings.node, host});
     const {token} = callerOf(request);
-    const ask = (one: (typeof chosen)[number]): Promise<Journal> =>
-      one.hostname === settings.node
-        ? ownJournal(reader, settings.node, query)
-        : askPeer(one, query, token, context.signal);
-    const [only] = chosen;
+    const ownJournal = async (): Promise<Journal> => {
+      const response = await act({ask: 'journal', token, query});
+      if (response.kind !== 'journal') throw unexpected();
+      return response.journal;
+    };
+    const read = (one: (typeof chosen)[number]): Promise<Journal> =>
+      one.hostname === settings.node ? ownJournal() : askPeer(one, query, token, context.signal);
     // If only the local journal was requested, its failure fails the request.
-    if (only?.hostname === settings.node && chosen.length === 1) {
-      return {host, span, ...(await ownJournal(reader, host, query)), hosts: [{host, why: null}]};
-    }
-    const parts = await Promise.all(chosen.map((one) => journalOf(one.hostname, () => ask(one))));
-    return {host, span, ...mergeJournals(parts)};
+    const journals: readonly JournalOf[] =
+      host === settings.node
+        ? [{host, kind: 'seen', ...(await ownJournal())}]
+        : await Promise.all(chosen.map((one) => journalOf(one.hostname, () => read(one))));
+    return {host, span: query.span, ...mergeJournals(journals)};
   });
   app.get('/config', {onRequest: gate.requireRole('operator')}, async () => ({
     config: JSON.parse(publicConfigText(config)),
@@ -140,20 +124,6 @@ export function serveLogsAndConfig(
     secretsLeftOut: [...secretNames],
     given: [...secretValues(config).keys()],
   }));
-}
-
-async function ownJournal(reader: HostReader, node: string, query: LogQuery): Promise<Journal> {
-  const {span, unit, priority, text} = query;
-  const output = await reader.read(logCommand(span, false), AbortSignal.timeout(logMs));
-  const wanted = text?.toLowerCase();
-  const lines = output.stdout.split('\n').flatMap((raw) => {
-    const line = parseLogLine(raw, node)?.line;
-    if (line === undefined) return [];
-    if (unit !== undefined && line.unit !== unit) return [];
-    if (priority !== undefined && line.priority > priority) return [];
-    return wanted === undefined || line.text.toLowerCase().includes(wanted) ? [line] : [];
-  });
-  return {cut: output.truncated || lines.length > maxLines, lines: lines.slice(0, maxLines)};
 }
 
 const secretNames = [

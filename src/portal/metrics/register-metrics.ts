@@ -9,8 +9,10 @@ import type {RegisterService} from '../app/web-app.ts';
 import {callActHelper} from '../helpers/operations/act-protocol.ts';
 import {lookClient} from '../helpers/probes/look-client.ts';
 import {lookSocketPath} from '../helpers/probes/look-protocol.ts';
+import {raisedAlerts} from '../realtime/event-store.ts';
 import {redisAcknowledgements, serveAcknowledgements} from './acknowledgements.ts';
 import {serveActions} from './action-routes.ts';
+import {serveAlerts} from './alert-route.ts';
 import {type FetchPeerJournal, serveLogsAndConfig} from './logs.ts';
 import type {FetchPeerRun} from './peer-runs.ts';
 import {serveReport} from './report-route.ts';
@@ -21,7 +23,7 @@ import {serveStatus} from './status-routes.ts';
 /** The external dependencies, which tests replace. */
 export type MetricsSources = {
   readonly config: ClusterConfig;
-  /** Used only for the systemd journal and the audit log. All other data comes from the realtime service. */
+  /** Used only for the end of the audit log. */
   readonly reader: HostReader;
   readonly ask: SnapshotSource;
   readonly act: typeof callActHelper;
@@ -52,7 +54,9 @@ export function registerMetricsWith({config, reader, ask, act, peers}: MetricsSo
     serveActions(app, context, act);
     serveReport(app, context, act);
     serveRuns(app, context, reader, {act, ...(peers === undefined ? {} : {askPeer: peers.run})});
-    serveLogsAndConfig(app, context, config, reader, peers?.journal);
-    serveAcknowledgements(app, context, redisAcknowledgements(context.redis));
+    serveLogsAndConfig(app, context, config, act, peers?.journal);
+    const acknowledgements = redisAcknowledgements(context.redis);
+    serveAcknowledgements(app, context, acknowledgements);
+    serveAlerts(app, context, () => raisedAlerts(context.redis()), acknowledgements);
   };
 }

@@ -2,7 +2,6 @@
 
 import * as z from 'zod';
 import {isHpchaError} from '../../base/core/error.ts';
-import {recognized} from '../../base/text/stored.ts';
 import {parseAuditLine} from '../../engine/runner/audit/chain.ts';
 import type {HostReader} from '../../engine/transport/host.ts';
 import {auditTailCommand} from '../../probes/host/commands.ts';
@@ -11,7 +10,9 @@ import {WebRefusal} from '../app/web-refusal.ts';
 import {callActHelper} from '../helpers/operations/act-protocol.ts';
 import {callerOf} from '../session/gate.ts';
 import {unexpected} from './action-routes.ts';
+import {auditEntryOf} from './audit-entries.ts';
 import {type FetchPeerRun, peerRuns} from './peer-runs.ts';
+import {pageFields} from './time-pages.ts';
 
 const params = z.object({id: z.string().regex(/^[0-9a-f]{4,16}$/)});
 /** `here` marks a request from a peer, which must not be forwarded again. */
@@ -31,6 +32,11 @@ export function serveRuns(app: WebApp, context: WebContext, reader: HostReader, 
     ]);
     if (response.kind !== 'runs') throw unexpected();
     return {runs: response.runs, audit: auditEntries(audit.stdout)};
+  });
+  app.get('/audit', {onRequest, schema: {querystring: z.object(pageFields)}}, async (request) => {
+    const response = await act({ask: 'audit', token: callerOf(request).token, ...request.query});
+    if (response.kind !== 'audit') throw unexpected();
+    return response.page;
   });
   /** Searches locally and then on the peers, so that a page keeps following its run after a VIP failover. */
   const seek = async (id: string, token: string, here: boolean, verb: 'show' | 'cancel'): Promise<unknown> => {
@@ -60,28 +66,11 @@ export function serveRuns(app: WebApp, context: WebContext, reader: HostReader, 
 }
 
 function auditEntries(text: string): readonly object[] {
-  const entries = text.split('\n').flatMap((line) => {
-    const entry = parseAuditLine(line);
-    if (entry === null) return [];
-    const {at, opId, operator, reason, action, title, danger, targets, result, counts, tookMs, stop} = entry;
-    return [
-      {
-        at,
-        runId: opId,
-        operator,
-        reason,
-        action,
-        title: recognized(title),
-        danger,
-        targets,
-        result,
-        counts,
-        tookMs,
-        stop,
-      },
-    ];
-  });
-  return entries.reverse();
+  return text
+    .split('\n')
+    .flatMap((line) => parseAuditLine(line) ?? [])
+    .map(auditEntryOf)
+    .reverse();
 }
 
 /** Recognizes the error that `findRun` throws for an unknown run. */

@@ -42,11 +42,13 @@ export function isEventId(text: string): boolean {
 const streamKey = 'hpcha:web:{events}:stream';
 const leaseKey = 'hpcha:web:{events}:lease';
 const knownKey = 'hpcha:web:{events}:known';
+const alertsKey = 'hpcha:web:{events}:alerts';
 /** Marks that events have been published before. No subject has this name. */
 const beganField = 'began';
 
 const leaseMs = 5_000;
 export const streamLength = 10_000;
+export const alertsKept = 500;
 /** A script blocks Redis while it runs, so events are written in batches. */
 const batchSize = 200;
 
@@ -56,7 +58,7 @@ const holdScript = programText('web/hold-events.lua');
  * ARGV is the holder, the lease time and the stream length, followed by triples of subject, state and event. An empty
  * state removes the subject, and an empty event publishes nothing.
  */
-const addEventsScript = withConstants(programText('web/add-events.lua'), {beganField});
+const addEventsScript = withConstants(programText('web/add-events.lua'), {beganField, alertsKept: String(alertsKept)});
 
 /** All methods reject while Redis is unreachable. Callers must not treat that as "no events". */
 export function redisEventStore(redis: WebRedis): EventStore {
@@ -72,9 +74,9 @@ export function redisEventStore(redis: WebRedis): EventStore {
         const words = reported
           .slice(from, from + batchSize)
           .flatMap(({subject, known, event}) => [subject, known ?? '', event === null ? '' : storedJson(event)]);
-        const keys = [leaseKey, streamKey, knownKey];
+        const keys = [leaseKey, streamKey, knownKey, alertsKey];
         const head = [holder, String(leaseMs), String(streamLength)];
-        if ((await redis.eval(addEventsScript, 3, ...keys, ...head, ...words)) !== 1) return false;
+        if ((await redis.eval(addEventsScript, keys.length, ...keys, ...head, ...words)) !== 1) return false;
       }
       return true;
     },
@@ -96,4 +98,12 @@ export function redisEventStore(redis: WebRedis): EventStore {
 export function storedEvent([id, fields]: readonly [string, readonly string[]]): StoredEvent {
   const event: LiveEvent = JSON.parse(fields[1] ?? 'null');
   return {id, event};
+}
+
+/** The latest alerts that were raised or changed their level, newest first. Rejects while Redis is unreachable. */
+export async function raisedAlerts(redis: WebRedis): Promise<readonly StoredEvent[]> {
+  return (await redis.lrange(alertsKey, 0, -1)).map((entry) => {
+    const space = entry.indexOf(' ');
+    return storedEvent([entry.slice(0, space), ['event', entry.slice(space + 1)]]);
+  });
 }

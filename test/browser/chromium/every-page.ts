@@ -2,7 +2,7 @@
 
 /** The user of the tests' site, and the paths of one application; `/jobs/47` and `/admin/actions/slurm-node` stand for their kind. */
 export const everyPage: readonly (readonly [user: string, paths: readonly string[]])[] = [
-  ['mina', ['/', '/jobs', '/jobs/47', '/submit', '/files', '/usage', '/profile']],
+  ['mina', ['/', '/jobs', '/jobs/47', '/submit', '/files', '/files/trash', '/usage', '/profile']],
   ['oscar', ['/overview', '/']],
   [
     'ada',
@@ -12,7 +12,7 @@ export const everyPage: readonly (readonly [user: string, paths: readonly string
     'ada',
     [
       ...['/admin', '/admin/jobs', '/admin/actions', '/admin/actions/slurm-node', '/admin/runs', '/admin/users'],
-      ...['/admin/report', '/admin/logs', '/admin/config'],
+      ...['/admin/report', '/admin/audit', '/admin/logs', '/admin/config'],
     ],
   ],
 ];

@@ -131,7 +131,7 @@ describe.runIf(canBrowse)('a session', () => {
     await write();
     await at.site.endSessions('mina');
     at.site.pass(6_000);
-    await page.getByText('Your session has expired').waitFor({timeout: 20_000});
+    await page.getByText('Your session has ended').waitFor({timeout: 20_000});
     await signIn(page, 'bora');
     await expect.poll(() => new URL(page.url()).pathname).toBe('/');
     await page.locator('main#content h1').first().waitFor();
@@ -148,7 +148,7 @@ describe.runIf(canBrowse)('a session', () => {
     await page.getByText('trying again').first().waitFor();
     await at.site.endSessions('mina');
     at.site.pass(11 * minutes);
-    await page.getByText('Your session has expired').waitFor({timeout: 30_000});
+    await page.getByText('Your session has ended').waitFor({timeout: 30_000});
     at.site.faults.length = 0;
     const before = at.site.seen.length;
     await signIn(page, 'bora');
@@ -185,7 +185,7 @@ describe.runIf(canBrowse)('a session', () => {
     await at.site.endSessions('mina');
     at.site.pass(11 * minutes);
     await pressAfterExpiry(page, 'Submit the job');
-    await page.getByText('Your session has expired').waitFor();
+    await page.getByText('Your session has ended').waitFor();
     await signIn(page, 'mina');
     expect(await typed()).toEqual(fields);
     await page.reload();
@@ -206,7 +206,7 @@ describe.runIf(canBrowse)('a session', () => {
     await at.site.endSessions('ada');
     at.site.pass(11 * minutes);
     await pressAfterExpiry(page, 'Save');
-    await page.getByText('Your session has expired').waitFor();
+    await page.getByText('Your session has ended').waitFor();
     expect(await page.getByRole('dialog').isVisible()).toBe(false);
     await signIn(page, 'ada');
     expect(await page.getByLabel('Display name').inputValue()).toBe('Kim Minji');

@@ -1,12 +1,15 @@
 // Logs over the web: each controller's own, the others' as the same person, and never a silence taken for a quiet journal.
 
+import {mkdtempSync, rmSync, writeFileSync} from 'node:fs';
 import type {AddressInfo} from 'node:net';
-import {afterEach, beforeEach, describe, expect, it} from 'vitest';
-import type {HostReader} from '../../../src/engine/transport/host.ts';
+import {tmpdir} from 'node:os';
+import {afterEach, beforeEach, describe, expect, it, onTestFinished} from 'vitest';
+import type {callActHelper} from '../../../src/portal/helpers/operations/act-protocol.ts';
+import {journalArguments, readJournal} from '../../../src/portal/helpers/operations/read-journal.ts';
+import {linesPerPage} from '../../../src/portal/metrics/journal-query.ts';
 import {
   journalOf,
   type LogQuery,
-  maxLines,
   mergeJournals,
   peerJournals,
   serveLogsAndConfig,
@@ -29,11 +32,21 @@ function journalLine(second: number, text: string, unit = 'mariadb.service'): st
   });
 }
 
-function readerWith(lines: readonly string[]): HostReader {
-  const reader: Partial<HostReader> = {
-    read: async () => ({exitCode: 0, stdout: lines.join('\n'), stderr: '', tookMs: 1, truncated: false}),
+/** A program in place of journalctl, which prints these lines and then runs the command `last`. */
+function journalctl(lines: readonly string[], last = ''): string {
+  const folder = mkdtempSync(`${tmpdir()}/hpcha-journal-`);
+  onTestFinished(() => rmSync(folder, {recursive: true}));
+  writeFileSync(`${folder}/lines`, lines.map((line) => `${line}\n`).join(''));
+  const script = `for word; do case $word in --grep=*) text=\${word#*=};; esac; done; grep -iP "$text" ${folder}/lines`;
+  writeFileSync(`${folder}/journalctl`, `#!/bin/sh\n${script}\n${last}`, {mode: 0o755});
+  return `${folder}/journalctl`;
+}
+
+function helperWith(node: string, lines: readonly string[]): typeof callActHelper {
+  return async (request) => {
+    if (request.ask !== 'journal') throw new Error('only the journal is read');
+    return {kind: 'journal', journal: await readJournal(node, request.query, journalctl(lines))};
   };
-  return reader as HostReader;
 }
 
 let key: TestKey;
@@ -46,7 +59,7 @@ function service(node: string, lines: readonly string[], askPort: number): Promi
   const controllers = ['server1', 'server2'].map((hostname) => ({hostname, address: '127.0.0.1'}));
   return makeTestService(
     async (app, context) =>
-      serveLogsAndConfig(app, context, configOf(), readerWith(lines), peerJournals(askPort, path)),
+      serveLogsAndConfig(app, context, configOf(), helperWith(node, lines), peerJournals(askPort, path)),
     {name: 'metrics', key, settings: {node, controllers}, sessionStatus: () => sessionStatus},
   );
 }
@@ -123,11 +136,41 @@ describe('the logs', () => {
     expect((await ask(here, '?host=elsewhere')).statusCode).toBe(404);
   });
 
-  it('end somewhere, and say so', () => {
-    const line = {at: 1, host: 'a', unit: 'u', priority: 6, text: 't'};
-    const part = {host: 'a', kind: 'seen', cut: false, lines: Array.from({length: maxLines}, () => line)} as const;
-    expect(mergeJournals([part]).cut).toBe(false);
-    const both = mergeJournals([part, {...part, host: 'b'}]);
-    expect([both.lines.length, both.cut]).toEqual([maxLines, true]);
+  it('are searched beyond the newest page, for a literal text', async () => {
+    const newer = Array.from({length: 3000}, (_, index) => journalLine(9000 - index, 'routine'));
+    const here = await service('server1', [...newer, journalLine(2, 'error [1.2]'), journalLine(1, 'error 1')], port);
+    const body = (await ask(here, `?${new URLSearchParams({text: 'ERROR [1.2]'})}`)).json<Body>();
+    expect(body).toMatchObject({lines: [{text: 'error [1.2]'}], next: null});
+  });
+
+  it('are paged without a gap or a repeat, also if many lines have the same time', async () => {
+    const lines = Array.from({length: 1300}, (_, index) => journalLine(200 - Math.floor(index / 7), `line ${index}`));
+    const here = await service('server1', lines, port);
+    const texts: string[] = [];
+    for (let page = '', next: unknown; next !== null; page = `&before=${next}`) {
+      const body = (await ask(here, `?host=all${page}`)).json<Body & {next: number | null}>();
+      expect(body.lines.length).toBeLessThan(linesPerPage + 7);
+      texts.push(...body.lines.map(({text}) => text));
+      ({next} = body);
+    }
+    expect([texts.length, new Set(texts).size]).toEqual([1302, 1302]);
+  });
+
+  it('end a page where the journal of one controller was cut', () => {
+    const of = (host: string, cut: boolean, ...times: number[]) =>
+      ({host, kind: 'seen', cut, lines: times.map((at) => ({at, host, unit: '', priority: 6, text: ''}))}) as const;
+    expect(mergeJournals([of('a', true, 9, 7), of('b', false, 8, 3)])).toMatchObject({lines: {length: 3}, next: 7});
+  });
+
+  it('report a failure of journalctl, and not an empty result', async () => {
+    const broken = journalctl([], 'echo Failed to open files >&2; exit 1');
+    await expect(readJournal('server1', recent, broken)).rejects.toThrow('Failed to open files');
+    expect(await readJournal('server1', recent, journalctl([]))).toEqual({lines: [], cut: false});
+  });
+
+  it('give the period, the priority and the unit to journalctl', () => {
+    expect(journalArguments({span: '1d', before: 5500, priority: 3, unit: 'a'}).join(' ')).toContain(
+      '--since=-86400s --until=@6 --priority=3 _SYSTEMD_UNIT=a + UNIT=a + SYSLOG_IDENTIFIER=a + _SYSTEMD_UNIT=a.service',
+    );
   });
 });

@@ -20,6 +20,7 @@ export function memorySecondFactors(users: UserStore): SecondFactorStore & {read
   return {
     all,
     update,
+    failuresOf: async () => new Map([...all].map(([id, {failures}]) => [id, failures])),
     read: async (userId) => all.get(userId),
     enrol: async (userId, epoch, factor) => {
       if ((await users.byId(userId))?.epoch !== epoch) return false;

@@ -3,7 +3,8 @@
 import {WebRefusal} from '../../../src/portal/app/web-refusal.ts';
 import {type AttemptStore, nameKey, waitAfter} from '../../../src/portal/auth/attempts.ts';
 import type {Session, SessionStore} from '../../../src/portal/auth/session-store.ts';
-import type {User, UserStore} from '../../../src/portal/auth/user.ts';
+import {checkUnchanged, type User, type UserStore} from '../../../src/portal/auth/user.ts';
+import type {UserHistory, UserRecord} from '../../../src/portal/auth/user-history.ts';
 
 export type MemorySessions = SessionStore & {
   readonly kept: Map<string, Session>;
@@ -70,6 +71,7 @@ export function memoryAttempts(): AttemptStore & {readonly counts: Map<string, {
       if (kept === undefined || kept.count <= 1) counts.delete(id(one));
       else counts.set(id(one), {count: kept.count - 1, until: 0});
     },
+    isLocked: async (name, now) => [...counts].some(([key, {until}]) => key.startsWith(nameKey(name)) && until > now),
     lift: async (name) => {
       for (const key of counts.keys()) if (key.startsWith(nameKey(name))) counts.delete(key);
     },
@@ -130,9 +132,10 @@ export function memoryUsers(first: readonly User[]): UserStore & {readonly all: 
       put({...newUser(id, user.name), ...user, passwordHash, mustChange, oidcSubject: subject ?? null});
       return id;
     },
-    change: async (id, change) => {
+    change: async (id, change, was) => {
       const before = all.get(id);
       if (before === undefined) return undefined;
+      checkUnchanged(before, was);
       const {displayName, role, unix, disabled} = {...before, ...change};
       return put({
         ...before,
@@ -191,5 +194,14 @@ export function newUser(id: string, name: string, changed: Partial<User> = {}): 
     createdAt: 0,
     lastLoginAt: null,
     ...changed,
+  };
+}
+
+export function memoryHistory(): UserHistory {
+  const records: UserRecord[] = [];
+  return {
+    add: async (record) => void records.unshift(record),
+    list: async ({before = Number.POSITIVE_INFINITY, text = '', limit}) =>
+      records.filter((record) => record.at < before && JSON.stringify(record).includes(text)).slice(0, limit),
   };
 }

@@ -11,7 +11,7 @@ import {sessionIdIn} from '../../../src/portal/round-trip/visitor.ts';
 import {csrfTokenOf} from '../../../src/portal/session/cookies.ts';
 import type {WebSettings} from '../../../src/portal/settings.ts';
 import {memorySecondFactors, noPam} from './memory-sign-in.ts';
-import {memoryAttempts, memorySessions, memoryUsers, newUser} from './memory-stores.ts';
+import {memoryAttempts, memoryHistory, memorySessions, memoryUsers, newUser} from './memory-stores.ts';
 import {makeTestKey, makeTestService, testNow, testOrigin} from './test-service.ts';
 
 export const kimsPassword = 'correct horse battery staple';
@@ -49,7 +49,7 @@ export async function makeTestAuth(
   const accounts = async (name: string): Promise<string | undefined> => changed.accounts?.(name);
   const secondFactors = memorySecondFactors(users);
   const stores = {users, sessions, attempts, accounts, passwords, secondFactors, pam: changed.pam ?? noPam};
-  const service = await makeTestService(registerAuthWith(stores), {
+  const service = await makeTestService(registerAuthWith({...stores, history: memoryHistory()}), {
     name: 'auth',
     ...(changed.redis && {redis: changed.redis}),
     settings: changed.settings ?? {},

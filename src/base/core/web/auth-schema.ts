@@ -32,7 +32,6 @@ export const authSchema: readonly string[] = [
     changes BIGINT UNSIGNED NOT NULL DEFAULT 0
   ) ENGINE=InnoDB`,
   'INSERT IGNORE INTO admin_guard (id, changes) VALUES (1, 0)',
-  // This is a table of its own, so that `users` stays as older controllers know it.
   `CREATE TABLE IF NOT EXISTS second_factors (
     user_id BIGINT UNSIGNED NOT NULL PRIMARY KEY,
     format TINYINT UNSIGNED NOT NULL,
@@ -41,7 +40,17 @@ export const authSchema: readonly string[] = [
     recovery_hashes VARCHAR(1024) NOT NULL,
     failures INT UNSIGNED NOT NULL
   ) ENGINE=InnoDB DEFAULT CHARSET=ascii COLLATE=ascii_bin`,
+  `CREATE TABLE IF NOT EXISTS user_changes (
+    id BIGINT UNSIGNED NOT NULL AUTO_INCREMENT PRIMARY KEY,
+    format TINYINT UNSIGNED NOT NULL,
+    at DATETIME(3) NOT NULL,
+    actor VARCHAR(64) NOT NULL,
+    event VARCHAR(32) NOT NULL,
+    user VARCHAR(64) NOT NULL,
+    details VARCHAR(2048) NOT NULL,
+    KEY user_changes_at (at)
+  ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4`,
 ];
 
 /** The sorted table names, as `SHOW TABLES` lists them once the schema exists. */
-export const authTables: readonly string[] = ['admin_guard', 'second_factors', 'users'];
+export const authTables: readonly string[] = ['admin_guard', 'second_factors', 'user_changes', 'users'];

@@ -30,4 +30,7 @@ export const webPhrases = definePhrases(() => ({
   'the cluster has changed since the plan was shown; nothing was started':
     '계획을 표시한 뒤 클러스터 상태가 바뀌어 아무 작업도 시작하지 않았습니다',
   attempts: '시도',
+  'the search took too long; choose a shorter period': '검색이 너무 오래 걸립니다. 기간을 줄이십시오',
+  'finished or unknown': '끝났거나 없는 작업',
+  'job {job}: {state}': '작업 {job}: {state}',
 }));

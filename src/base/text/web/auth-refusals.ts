@@ -75,6 +75,14 @@ export const authRefusals = {
     status: 404,
     what: {en: 'user not found', ko: '해당 사용자가 없습니다'},
   },
+  'user-changed': {
+    status: 409,
+    what: {
+      en: 'someone else has changed this user, so nothing was saved',
+      ko: '다른 사람이 이 사용자를 변경하여 저장하지 않았습니다',
+    },
+    hint: {en: 'open the user again', ko: '사용자를 다시 여십시오'},
+  },
   'user-exists': {
     status: 409,
     what: {en: 'the user name or the Unix account is already in use', ko: '이름 또는 Unix 계정이 이미 사용 중입니다'},

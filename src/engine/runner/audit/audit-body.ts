@@ -35,7 +35,7 @@ export function auditBody(
     danger: plan.danger,
     targets: isLarge(plan) ? compressHostlist(hostsOfPlan(plan)).split(',') : [...hostsOfPlan(plan)],
     planHash,
-    decidedBy: {...plan.decidedBy},
+    decidedBy: {target: redact(plan.target), ...plan.decidedBy},
     saw: observationLines(request, events, redact),
     journal: events
       .reduce(

@@ -5,6 +5,7 @@ import {WebRefusal} from '../../app/web-refusal.ts';
 import type {AuthDeps} from '../browser-session.ts';
 import {changeRole, succeeds} from '../provider-user.ts';
 import {isPamUser, pamSubject, type User} from '../user.ts';
+import {recordChange} from '../user-history.ts';
 
 /** `known` is the PAM user of that name, if there is one. */
 export async function pamUser(deps: AuthDeps, name: string, role: Role, known: User | undefined): Promise<User> {
@@ -14,10 +15,11 @@ export async function pamUser(deps: AuthDeps, name: string, role: Role, known: U
   return changed;
 }
 
-async function addUser({users, context}: AuthDeps, name: string, role: Role): Promise<User> {
+async function addUser(deps: AuthDeps, name: string, role: Role): Promise<User> {
+  const {users} = deps;
   const adding = users.add({name, displayName: '', role, unix: name}, null, false, pamSubject(name));
   if (await succeeds(adding, 'user-exists'))
-    context.log('info', 'user-added', {user: name, role, unix: name, by: 'pam'});
+    await recordChange(deps, 'user-added', {user: name, by: 'pam', details: {role, unix: name}});
   // Another sign-in or an administrator may have been faster, so only the stored link counts.
   const user = await users.byName(name);
   if (user === undefined) throw new WebRefusal('pam-account-taken', {account: name});

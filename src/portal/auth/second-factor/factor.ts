@@ -20,6 +20,8 @@ export type SecondFactor = {
 /** Every method rejects with `user-store-down` if no database node responds. */
 export type SecondFactorStore = {
   readonly read: (userId: string) => Promise<SecondFactor | undefined>;
+  /** The count of incorrect codes, for each of these users who has a second factor. */
+  readonly failuresOf: (userIds: readonly string[]) => Promise<ReadonlyMap<string, number>>;
   /**
    * Stores `next` of the decision atomically across all controllers. After a conflict, `decide` is called again with
    * the winner's result. Resolves to undefined if the user has no second factor.

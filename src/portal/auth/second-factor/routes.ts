@@ -15,6 +15,7 @@ import {asConfirmation, checkCredentials} from '../check-password.ts';
 import {pamObjection} from '../pam/pam-role.ts';
 import {codeSchema, costly, credentialsSchema, logSignIn, sessionSchema} from '../session-routes.ts';
 import {isPamUser, type User} from '../user.ts';
+import {recordChange} from '../user-history.ts';
 import {decryptTicket, encryptKey, encryptTicket} from './encryption.ts';
 import {requiresSecondFactor} from './factor.ts';
 import {newRecoveryCode, recoveryHash} from './recovery-codes.ts';
@@ -61,7 +62,7 @@ export function addSecondFactorRoutes(app: WebApp, deps: AuthDeps): void {
 }
 
 function addSessionHolderRoutes(app: WebApp, deps: AuthDeps): void {
-  const {gate, settings, log} = deps.context;
+  const {gate, settings} = deps.context;
   app.get('/second-factor', {onRequest: gate.requireUser, schema: {response: {200: statusSchema}}}, async (request) => {
     const user = await deps.users.byId(callerOf(request).claims.sub);
     if (user === undefined) throw new WebRefusal('session-ended');
@@ -85,7 +86,7 @@ function addSessionHolderRoutes(app: WebApp, deps: AuthDeps): void {
       if (requiresSecondFactor(settings, role)) throw new WebRefusal('second-factor-mandatory', {role});
       const {user} = await asConfirmation(checkCredentials(deps, {...request.body, name, address: request.ip}));
       await deps.secondFactors.remove(user.id);
-      log('info', 'second-factor-removed', {user: user.name, from: request.ip});
+      await recordChange(deps, 'second-factor-removed', {user: user.name, by: user.name, from: request.ip});
       return reply.status(204).send();
     },
   );
@@ -123,7 +124,7 @@ async function confirmSetup(
   if (!(await deps.secondFactors.enrol(before.id, ticket.epoch, factor)))
     throw new WebRefusal('second-factor-setup-expired');
   const user = {...before, epoch: ticket.epoch + 1};
-  context.log('info', 'second-factor-set', {user: user.name, from: request.ip});
+  await recordChange(deps, 'second-factor-set', {user: user.name, by: user.name, from: request.ip});
   await inRedis(() => deps.sessions.raiseEpoch(user.id, user.epoch));
   logSignIn(deps, user, request, isPamUser(user) ? 'pam' : 'password');
   return beginSession(deps, user, request, reply);

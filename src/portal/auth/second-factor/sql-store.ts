@@ -3,10 +3,8 @@
 
 import type {PoolConnection, ResultSetHeader, RowDataPacket} from 'mysql2/promise';
 import * as z from 'zod';
-import {ensureSchema, type GaleraPool, numberOf} from '../database.ts';
+import {type GaleraPool, withTables} from '../database.ts';
 import type {SecondFactor, SecondFactorStore} from './factor.ts';
-
-const noSuchTable = 1146;
 
 const rowSchema = z
   .object({
@@ -26,20 +24,16 @@ const rowSchema = z
   );
 
 export function sqlSecondFactors(galera: GaleraPool): SecondFactorStore {
-  /** The table is missing if the database was down when Auth started, or if an older backup has been restored since. */
-  const withTable = async <T>(run: GaleraPool['read'], work: (sql: PoolConnection) => Promise<T>): Promise<T> => {
-    try {
-      return await run(work);
-    } catch (error) {
-      if (numberOf(error) !== noSuchTable) throw error;
-      await ensureSchema(galera);
-      return run(work);
-    }
-  };
   return {
-    read: (userId) => withTable(galera.read, (sql) => readRow(sql, userId)),
+    failuresOf: (userIds) =>
+      withTables(galera, 'read', async (sql) => {
+        const select = 'SELECT user_id, failures FROM second_factors WHERE user_id IN (?)';
+        const [rows] = await sql.query<RowDataPacket[]>(select, [['0', ...userIds]]);
+        return new Map(rows.map((row) => [String(row['user_id']), Number(row['failures'])]));
+      }),
+    read: (userId) => withTables(galera, 'read', (sql) => readRow(sql, userId)),
     update: (userId, decide) =>
-      withTable(galera.transaction, async (sql) => {
+      withTables(galera, 'transaction', async (sql) => {
         const factor = await readRow(sql, userId, 'FOR UPDATE');
         if (factor === undefined) return undefined;
         const decision = await decide(factor);
@@ -47,14 +41,14 @@ export function sqlSecondFactors(galera: GaleraPool): SecondFactorStore {
         return decision;
       }),
     enrol: (userId, epoch, factor) =>
-      withTable(galera.transaction, async (sql) => {
+      withTables(galera, 'transaction', async (sql) => {
         const raise = 'UPDATE users SET epoch = epoch + 1 WHERE id = ? AND epoch = ?';
         const [{affectedRows}] = await sql.execute<ResultSetHeader>(raise, [userId, epoch]);
         if (affectedRows === 1) await writeRow(sql, userId, factor);
         return affectedRows === 1;
       }),
     remove: (userId) =>
-      withTable(galera.transaction, async (sql) => {
+      withTables(galera, 'transaction', async (sql) => {
         await sql.execute('DELETE FROM second_factors WHERE user_id = ?', [userId]);
       }),
   };

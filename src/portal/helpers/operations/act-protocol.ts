@@ -10,6 +10,9 @@ import {JsonLines, writeLine} from '../../../base/system/json-lines.ts';
 import type {ReportDocument} from '../../../engine/report/tables.ts';
 import type {RunMeta} from '../../../engine/runner/record/run-meta.ts';
 import {reportQuerySchema} from '../../app/report-query.ts';
+import type {AuditPage} from '../../metrics/audit-entries.ts';
+import {type Journal, journalQuery} from '../../metrics/journal-query.ts';
+import {pageFields} from '../../metrics/time-pages.ts';
 
 export const actSocketPath = '/run/hpcha/act.sock';
 export const maxActRequestBytes = 64 * 1024;
@@ -36,6 +39,8 @@ export const actRequestSchema = z.discriminatedUnion('ask', [
   z.strictObject({ask: z.literal('runs'), token}),
   z.strictObject({ask: z.literal('show'), token, runId}),
   z.strictObject({ask: z.literal('cancel'), token, runId}),
+  z.strictObject({ask: z.literal('journal'), token, query: journalQuery}),
+  z.strictObject({ask: z.literal('audit'), token, ...pageFields}),
   reportQuerySchema.extend({ask: z.literal('report'), token}),
 ]);
 
@@ -76,6 +81,8 @@ export type ActResponse =
   | {readonly kind: 'shown'; readonly run: object}
   | {readonly kind: 'cancelling'; readonly runId: string}
   | {readonly kind: 'report'; readonly document: ReportDocument}
+  | {readonly kind: 'journal'; readonly journal: Journal}
+  | {readonly kind: 'audit'; readonly page: AuditPage}
   | {readonly kind: 'error'; readonly error: ActFailure};
 
 /** On an unhealthy cluster, evidence is collected twice before a plan is refused. */

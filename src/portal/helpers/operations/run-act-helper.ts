@@ -2,9 +2,10 @@
 // the CLI. systemd starts it for each connection. It handles one request and exits while the Runner continues.
 
 import type {Duplex} from 'node:stream';
+import {jobIds} from '../../../actions/slurm/jobs.ts';
 import {HpchaError, toHpchaError} from '../../../base/core/error.ts';
 import type {Text} from '../../../base/core/message.ts';
-import type {PlanResult} from '../../../base/core/plan.ts';
+import type {EvidenceTable, PlanResult} from '../../../base/core/plan.ts';
 import {planHash} from '../../../base/core/plan-hash.ts';
 import type {Actor} from '../../../base/core/run-event.ts';
 import {foldRunEvent, noProgress, type RunProgress, runJson} from '../../../base/core/run-progress.ts';
@@ -17,6 +18,7 @@ import {probeAndPlanWithSnapshot} from '../../../engine/operate/plan-action.ts';
 import {startRun} from '../../../engine/operate/start-run.ts';
 import type {ReportDocument} from '../../../engine/report/tables.ts';
 import {actorText} from '../../../engine/runner/actor.ts';
+import {readAudit} from '../../../engine/runner/audit/replicas.ts';
 import {lockHolders, readLocks} from '../../../engine/runner/lock/read-locks.ts';
 import {requestCancel} from '../../../engine/runner/record/cancel-request.ts';
 import {followJournal} from '../../../engine/runner/record/follow-journal.ts';
@@ -30,7 +32,9 @@ import {
   readPeerKey,
   readRedisSecret,
 } from '../../../engine/transport/this-controller.ts';
+import {onAnyController} from '../../../engine/workload/slurm-client.ts';
 import {reportTimeoutMs} from '../../app/report-query.ts';
+import {type AuditPage, auditPage} from '../../metrics/audit-entries.ts';
 import {type Claims, verifyOperator} from '../../session/verify-token.ts';
 import {
   type ActRequest,
@@ -39,6 +43,8 @@ import {
   maxActRequestBytes,
   type PlanResponse,
 } from './act-protocol.ts';
+import {plannedJobs} from './planned-jobs.ts';
+import {readJournal} from './read-journal.ts';
 import {checkConfirmation, confirmationOf, whyNotFromWeb} from './web-confirmation.ts';
 
 export type ActDeps = {
@@ -57,6 +63,7 @@ export type ActDeps = {
 type RequestOf<Kind extends ActRequest['ask']> = Extract<ActRequest, {ask: Kind}>;
 
 const planMs = 60_000;
+const lookUpMs = 30_000;
 
 /** Rejects with the HpchaError `auth`, `refused`, `usage`, `locked` or `missing`. */
 export async function handleActRequest(request: ActRequest, deps: ActDeps): Promise<ActResponse> {
@@ -76,6 +83,10 @@ export async function handleActRequest(request: ActRequest, deps: ActDeps): Prom
     case 'cancel':
       await cancel(request.runId, claims, deps);
       return {kind: 'cancelling', runId: request.runId};
+    case 'journal':
+      return {kind: 'journal', journal: await readJournal(deps.node, request.query)};
+    case 'audit':
+      return {kind: 'audit', page: await audit(request, deps)};
     case 'report':
       return {kind: 'report', document: await report(request, deps)};
   }
@@ -87,12 +98,30 @@ async function plan(request: RequestOf<'plan'>, deps: ActDeps): Promise<PlanResp
   const names = new Set(deps.secrets.keys());
   return {
     kind: result.kind,
-    plan: result.plan,
+    // The hash covers only the plan, because the state of a job may change before it is confirmed.
+    plan: request.action === 'slurm-job' ? {...result.plan, evidence: await jobsOf(request, deps)} : result.plan,
     planHash: planHash(result.plan),
     confirmation: confirmationOf(result.plan, names),
     why: whyNotFromWeb(result.plan, names) ?? (result.kind === 'needs-evidence' ? result.why : null),
     lockedBy,
   };
+}
+
+async function jobsOf({token, input}: RequestOf<'plan'>, deps: ActDeps): Promise<EvidenceTable> {
+  const transport = openPeerTransport(deps, token);
+  const [job, mode] = [String(input['job']), String(input['mode'])];
+  return onAnyController({config: deps.config, transport, maySudo: true}, AbortSignal.timeout(lookUpMs), (slurm) =>
+    plannedJobs(slurm, jobIds({job, mode}), mode),
+  ).finally(() => transport.close());
+}
+
+/** Reads every replica, because one lacks the operations during which its controller was down. */
+async function audit(request: RequestOf<'audit'>, deps: ActDeps): Promise<AuditPage> {
+  const {config, env} = deps;
+  const transport = openPeerTransport(deps, request.token);
+  const controllers = config.nodes.controllers.map(({hostname}) => transport.connection(hostname));
+  const replicas = readAudit(stateDirectory(env), config.cluster.name, controllers, AbortSignal.timeout(planMs));
+  return auditPage(await replicas.finally(() => transport.close()), request);
 }
 
 /** Plans again, and starts a Runner only if the plan matches the one shown and has been confirmed properly. */

@@ -16,7 +16,9 @@ import {
   confirmationOf,
   whyNotFromWeb,
 } from '../../../../src/portal/helpers/operations/web-confirmation.ts';
+import {auditPage} from '../../../../src/portal/metrics/audit-entries.ts';
 import type {VerifyToken} from '../../../../src/portal/session/verify-token.ts';
+import {audited, journal} from './cluster.ts';
 import {sampleReport} from './sample-report.ts';
 
 export type TestRun = {readonly meta: RunMeta; readonly plan: Plan; state: 'running' | 'ended'};
@@ -39,6 +41,12 @@ export function makeActHelper(verify: VerifyToken): ActHelper {
     switch (question.ask) {
       case 'plan':
         return {kind: 'planned', answer: plannedFor(question.action, question.input)};
+      case 'journal': {
+        const lines = journal('server1').filter(({text}) => text.includes(question.query.text ?? ''));
+        return {kind: 'journal', journal: {lines, cut: false}};
+      }
+      case 'audit':
+        return {kind: 'audit', page: auditPage([{name: 'server1', text: `${JSON.stringify(audited())}\n`}], question)};
       case 'run': {
         const answered = plannedFor(question.action, question.input);
         if (answered.kind === 'refusal' || answered.planHash !== question.planHash) {

@@ -6,6 +6,7 @@ import {asFinding, type Finding} from '../../../../src/base/core/finding.ts';
 import type {Cell, Judgement, ServiceVerdict} from '../../../../src/base/core/verdict.ts';
 import {auditLine} from '../../../../src/engine/runner/audit/chain.ts';
 import type {HostReader, Output} from '../../../../src/engine/transport/host.ts';
+import type {JournalLine} from '../../../../src/portal/metrics/journal-query.ts';
 import type {MetricsSources} from '../../../../src/portal/metrics/register-metrics.ts';
 import type {LiveCluster, LiveClusterDeps} from '../../../../src/portal/realtime/live-cluster.ts';
 import {recordedCluster} from '../../../support/recorded-cluster.ts';
@@ -123,7 +124,7 @@ function findingOf({service, remedy, evidence, ...rest}: StatusFile['findings'][
   });
 }
 
-/** Looks as the look helper carries them out: the queue, the journal, the audit journal. Of everything else there is nothing to see. */
+/** Looks as the look helper carries them out: the queue and the audit log. Of everything else there is nothing to see. */
 export function helperReader(host: string, slurm: Slurm): HostReader {
   const nothing = (): never => {
     throw new Error('the tests ask the look helper for nothing but looks');
@@ -140,12 +141,6 @@ export function helperReader(host: string, slurm: Slurm): HostReader {
     address: '127.0.0.1',
     read: async ({argv}) => {
       const program = path.basename(argv[0]);
-      if (program === 'journalctl')
-        return output(
-          journal(host)
-            .map((line) => `${JSON.stringify(line)}\n`)
-            .join(''),
-        );
       if (program === 'tail') return output(`${JSON.stringify(audited())}\n`);
       return program === 'squeue' ? output(shortRows(slurm.jobs())) : output('', 1);
     },
@@ -158,25 +153,26 @@ export function helperReader(host: string, slurm: Slurm): HostReader {
 
 /** What the metrics service hears of the others: server2 answers, server3 does not. */
 export const otherControllers: NonNullable<MetricsSources['peers']> = {
-  journal: async ({hostname}) => {
+  journal: async ({hostname}, query) => {
     if (hostname === 'server3') throw Object.assign(new Error('late'), {name: 'TimeoutError'});
     const text = '[MainThread] slurmctld: backup controller is standing by';
     return {
       cut: false,
-      lines: [{at: Date.now() - 9_000, host: hostname, unit: 'slurmctld.service', priority: 6, text}],
+      lines: [{at: Date.now() - 9_000, host: hostname, unit: 'slurmctld.service', priority: 6, text}].filter(() =>
+        text.includes(query.text ?? ''),
+      ),
     };
   },
   run: async () => ({kind: 'unknown'}),
 };
 
-/** Lines of `journalctl -o json`. */
-function journal(host: string): readonly object[] {
-  const line = (ago: number, unit: string, priority: number, text: string): object => ({
-    __REALTIME_TIMESTAMP: String((Date.now() - ago * 1000) * 1000),
-    __CURSOR: `${host}-${ago}`,
-    PRIORITY: String(priority),
-    _SYSTEMD_UNIT: unit,
-    MESSAGE: text,
+export function journal(host: string): readonly JournalLine[] {
+  const line = (ago: number, unit: string, priority: number, text: string) => ({
+    at: Date.now() - ago * 1000,
+    host,
+    unit,
+    priority,
+    text,
   });
   return [
     line(3, 'keepalived.service', 6, '(VI_1) Entering BACKUP STATE'),
@@ -186,7 +182,7 @@ function journal(host: string): readonly object[] {
 }
 
 /** One line of the audit journal. */
-function audited(): object {
+export function audited(): object {
   return auditLine(null, {
     schema: 1,
     at: new Date(Date.now() - 3_600_000).toISOString(),

@@ -1,11 +1,12 @@
 // The few commands of Redis that the services themselves ask (sessions that were ended, acknowledged alerts), over stores in memory.
 
+import type {EventStore} from '../../../../src/portal/realtime/event-store.ts';
 import type {WebRedis} from '../../../../src/portal/redis.ts';
 import {epochKey, revokedKey} from '../../../../src/portal/session/verify-token.ts';
 import type {MemorySessions} from '../../../portal/support/memory-stores.ts';
 
 /** Rejects everything while `sessions.away`. A command that is missing here is a TypeError that names it. */
-export function memoryRedis(sessions: MemorySessions): WebRedis {
+export function memoryRedis(sessions: MemorySessions, events: EventStore): WebRedis {
   const hashes = new Map<string, Map<string, string>>();
   const hash = (key: string): Map<string, string> => {
     const found = hashes.get(key) ?? new Map<string, string>();
@@ -27,6 +28,11 @@ export function memoryRedis(sessions: MemorySessions): WebRedis {
       return 1;
     },
     hdel: (key: string, ...fields: string[]) => fields.filter((field) => hash(key).delete(field)).length,
+    lrange: async () =>
+      ((await events.after('0-0', 10_000)) ?? [])
+        .filter(({event}) => event.kind === 'alert' && event.level !== null)
+        .map(({id, event}) => `${id} ${JSON.stringify(event)}`)
+        .reverse(),
     expire: () => 1,
   };
   const answering = Object.entries(commands).map(([name, command]) => [

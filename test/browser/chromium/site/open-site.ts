@@ -22,7 +22,7 @@ import type {WebSettings} from '../../../../src/portal/settings.ts';
 import {MemoryEventStore} from '../../../portal/realtime/memory-event-store.ts';
 import {openAsSocket} from '../../../portal/support/as-socket.ts';
 import {memorySecondFactors, noPam} from '../../../portal/support/memory-sign-in.ts';
-import {memoryAttempts, memorySessions, memoryUsers} from '../../../portal/support/memory-stores.ts';
+import {memoryAttempts, memoryHistory, memorySessions, memoryUsers} from '../../../portal/support/memory-stores.ts';
 import {makeTestKey, testSettings} from '../../../portal/support/test-service.ts';
 import {labConfig} from '../../../support/lab-config.ts';
 import {type ActHelper, makeActHelper} from './act-helper.ts';
@@ -91,7 +91,7 @@ export async function openSite(options: SiteOptions = {}): Promise<Site> {
   const [users, sessions, attempts] = [memoryUsers(await somePeople(passwords)), memorySessions(), memoryAttempts()];
   const counted = behind(attempts, () => sessions.away);
   const events = new MemoryEventStore();
-  const redis = memoryRedis(sessions);
+  const redis = memoryRedis(sessions, events);
   const log: string[] = [];
   const stop = new AbortController();
   const credentials: Readonly<Record<string, string | undefined>> = {
@@ -125,6 +125,7 @@ export async function openSite(options: SiteOptions = {}): Promise<Site> {
   };
   const services: Readonly<Record<WebServiceName, RegisterService>> = {
     auth: registerAuthWith({
+      history: memoryHistory(),
       users,
       sessions,
       attempts: counted,

@@ -1,0 +1,35 @@
+// The names under which a refusal mentions the fields of the API.
+
+import type {Messages} from '../../../src/base/core/message.ts';
+
+export const inputTexts = {
+  'input.name': {en: 'Name', ko: '이름'},
+  'input.displayName': {en: 'Display name', ko: '표시 이름'},
+  'input.role': {en: 'Role', ko: '역할'},
+  'input.unix': {en: 'Unix account', ko: 'Unix 계정'},
+  'input.password': {en: 'Password', ko: '비밀번호'},
+  'input.current': {en: 'Current password', ko: '현재 비밀번호'},
+  'input.next': {en: 'New password', ko: '새 비밀번호'},
+  'input.code': {en: 'Code', ko: '인증 코드'},
+  'input.path': {en: 'Path', ko: '경로'},
+  'input.to': {en: 'Destination', ko: '대상'},
+  'input.text': {en: 'Text', ko: '내용'},
+  'input.unit': {en: 'Unit', ko: '유닛'},
+  'input.comment': {en: 'Comment', ko: '메모'},
+  'input.reason': {en: 'Reason', ko: '이유'},
+  'input.timeLimit': {en: 'Time limit', ko: '시간 제한'},
+  'input.partition': {en: 'Partition', ko: '파티션'},
+  'input.nodes': {en: 'Nodes', ko: '노드'},
+  'input.tasks': {en: 'Tasks', ko: '태스크'},
+  'input.cpusPerTask': {en: 'CPUs per task', ko: '태스크당 CPU'},
+  'input.memory': {en: 'Memory', ko: '메모리'},
+  'input.gpus': {en: 'GPUs', ko: 'GPU'},
+  'input.licenses': {en: 'Licences', ko: '라이선스'},
+  'input.constraint': {en: 'Node features', ko: '노드 특성'},
+  'input.account': {en: 'Account', ko: '계정'},
+  'input.qos': {en: 'QOS', ko: 'QOS'},
+  'input.output': {en: 'Output file', ko: '출력 파일'},
+  'input.script': {en: 'Script', ko: '스크립트'},
+  'input.title': {en: 'Title', ko: '제목'},
+  'input.group': {en: 'Group', ko: '그룹'},
+} as const satisfies Messages;
