@@ -25,7 +25,12 @@ script: |
     printf '%s\n' '[Groups/0]' Name=Default 'Default Layout=us' DefaultIM=hangul '[Groups/0/Items/0]' Name=keyboard-us \
       '[Groups/0/Items/1]' Name=hangul '[GroupOrder]' 0=Default >"$PRIVATE/fcitx5/profile"
   fi
+  # The default taskbar is black, as the empty desktop is.
+  printf '%s\n' 'rounded = 0' 'background_color = #33424f 100' 'rounded = 4' 'background_color = #566471 100' \
+    'panel_items = TSC' 'panel_size = 100% 32' 'panel_background_id = 1' 'task_background_id = 2' 'task_padding = 6 2 4' \
+    'task_maximum_size = 200 28' 'taskbar_padding = 4 2 4' 'task_font_color = #ffffff 100' 'mouse_left = toggle_iconify' \
+    'time1_format = %H:%M' 'clock_padding = 8 0' 'clock_font_color = #ffffff 100' >"$PRIVATE/tint2rc"
   exec dbus-run-session sh -c '
     fcitx5 &
     command -v xfce4-session >/dev/null && exec xfce4-session
-    exec openbox --startup "sh -c \"tint2 & x-terminal-emulator\""'
+    exec openbox --startup "sh -c \"tint2 -c $PRIVATE/tint2rc & x-terminal-emulator\""'
