@@ -1,6 +1,7 @@
 // The `slurm-job` action: holds, releases, cancels or requeues jobs, or changes their limits.
 
 import type {PlanResult} from '../../base/core/plan.ts';
+import {requestedSeconds} from '../../base/core/slurm/values.ts';
 import {jobToControl, parseJobId, tasksToQuery} from '../../base/core/slurm-job.ts';
 import {t} from '../../base/text/phrases.ts';
 import type {ActionContext, InputOf} from '../action.ts';
@@ -109,6 +110,9 @@ function planJobChange(context: ActionContext<JobInput>): PlanResult {
 }
 
 function limitSettings({time, cpus, memory, partition, qos}: JobInput): readonly string[] {
+  // To sbatch, 0 means no limit, but scontrol takes it as expired.
+  if (time !== undefined && requestedSeconds(time) === 0)
+    throw inputError('slurm-job', t('--time 0 would kill the job immediately; give a longer limit, or cancel the job'));
   const given = {TimeLimit: time, NumCPUs: cpus, MinMemoryNode: memory, Partition: partition, QOS: qos};
   const limits = Object.entries(given).flatMap(([key, value]) => (value === undefined ? [] : `${key}=${value}`));
   if (limits.length > 0) return limits;
