@@ -101,8 +101,8 @@ function LineTable({lines}: Pick<Logs, 'lines'>): ReactNode {
         {lines.map((line, index) => (
           <tr key={index} data-priority={line.priority}>
             <td className="nowrap">{momentText(line.at)}</td>
-            <td>{line.host}</td>
-            <td>{line.unit}</td>
+            <td className="nowrap">{line.host}</td>
+            <td className="nowrap">{line.unit}</td>
             <td>
               <span className={style['priority']}>{priorityNames[line.priority] ?? line.priority}</span> {line.text}
             </td>

@@ -68,7 +68,7 @@ export function TrashPage(): ReactNode {
         )}
         <ResourceView resource={resource}>
           {({items, total}) => (
-            <Panel title={say('files.count', {total})} flush>
+            <Panel title={say('trash.title')} flush>
               {total === 0 ? (
                 <EmptyState>{say('trash.none')}</EmptyState>
               ) : (

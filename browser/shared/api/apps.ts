@@ -111,7 +111,3 @@ export function saveTemplate(id: string, saved: Template, group: string | null):
 export function removeTemplate(id: string): ApiRequest<null> {
   return {path: `/api/jobs/templates/${id}`, method: 'DELETE', schema: ignoredBody};
 }
-
-export function getJobTemplate(id: string): ApiRequest<Template> {
-  return {path: `/api/jobs/${encodeURIComponent(id)}/template`, schema: object(template)};
-}

@@ -27,7 +27,7 @@ export const inputTexts = {
   'input.licenses': {en: 'Licences', ko: '라이선스'},
   'input.constraint': {en: 'Node features', ko: '노드 특성'},
   'input.account': {en: 'Account', ko: '계정'},
-  'input.qos': {en: 'QOS', ko: 'QOS'},
+  'input.qos': {en: 'QOS', ko: '서비스 품질(QOS)'},
   'input.output': {en: 'Output file', ko: '출력 파일'},
   'input.script': {en: 'Script', ko: '스크립트'},
   'input.title': {en: 'Title', ko: '제목'},

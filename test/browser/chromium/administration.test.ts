@@ -62,7 +62,7 @@ describe.runIf(canBrowse)('administration', () => {
     const alert = {code: 'VipNoOwner', where: 'cluster', was: null, what: 'no owner', params: {vip: '10.0.0.9'}};
     await at.site.tell({kind: 'alert', ...alert, level: 'critical', at: Date.now() - 60_000});
     const {page} = await at.visit('oscar', '/monitoring/events');
-    await page.locator('article').getByText('10.0.0.9').waitFor();
+    await page.locator('article').getByText('no owner').waitFor();
   });
 
   it('shows the configuration to an operator, as the API does', async () => {
