@@ -105,6 +105,7 @@ export const coverage: Readonly<Record<string, Coverage>> = {
   'web-browser': {minutes: 7, subjects: ['pages', 'portal']},
   'web-failover': {minutes: 7, subjects: ['portal', 'pages'], also: ['vip', 'redis']},
   'web-jobs': {minutes: 12, subjects: ['portal', 'pages'], also: ['slurm']},
+  'web-files': {minutes: 5, subjects: ['pages', 'portal']},
   'web-security': {minutes: 8, subjects: ['portal', 'signIn']},
   'web-visit': {minutes: 5, subjects: ['portal', 'selfTest'], leavesLabIntact: true},
   'web-work': {minutes: 5, subjects: ['portal'], also: ['pages'], leavesLabIntact: true},

@@ -32,6 +32,8 @@ export type ActionField = {
   readonly title: Message;
   /** If an optional field is omitted, the action chooses a value or refuses with a reason. */
   readonly required: boolean;
+  /** An optional field is required if the field `mode` has one of these values. */
+  readonly requiredIn?: readonly string[];
   /** Only for the kind `choice`. */
   readonly choices?: readonly string[];
   /** Menus and forms show this field only if the field `mode` has this value. */

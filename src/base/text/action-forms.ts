@@ -35,9 +35,17 @@ export const forms: readonly ActionForm[] = definitions.map(([id, {help: _help, 
 }));
 
 function shownField(name: string, field: FieldDefinition): ActionField | undefined {
-  const {kind, title, required = false, inMode} = field;
+  const {kind, title, required = false, requiredIn, inMode} = field;
   return (
-    title && {name, kind, title, required, ...(kind === 'choice' && {choices: field.choices}), ...(inMode && {inMode})}
+    title && {
+      name,
+      kind,
+      title,
+      required,
+      ...(kind === 'choice' && {choices: field.choices}),
+      ...(inMode && {inMode}),
+      ...(requiredIn && {requiredIn}),
+    }
   );
 }
 

@@ -8,10 +8,10 @@ const duration = {normalize: toSlurmTime, accepts: /^(\d[\d:-]{0,15}|UNLIMITED|I
 
 export const slurmActions = defineActions({
   'slurm-node': {
-    title: {en: 'drain or resume nodes', ko: '노드 drain/resume'},
+    title: {en: 'drain or resume nodes', ko: '노드 드레인/재개'},
     explain: {
       en: 'Drain compute nodes, resume them, or reboot each one when its jobs have finished.',
-      ko: '계산 노드를 drain 또는 resume하거나, 작업이 끝나는 대로 재부팅합니다.',
+      ko: '계산 노드를 드레인 또는 재개하거나, 작업이 끝나는 대로 재부팅합니다.',
     },
     danger: 'disruptive',
     services: ['slurm'],
@@ -34,14 +34,14 @@ export const slurmActions = defineActions({
       },
       why: {
         kind: 'text',
-        title: {en: 'reason shown by sinfo (drain, reboot)', ko: 'sinfo에 표시할 이유(drain, reboot)'},
+        title: {en: 'reason shown by sinfo (drain, reboot)', ko: 'sinfo에 표시할 이유(드레인, 재부팅)'},
         requiredIn: ['drain', 'reboot'],
         default: '',
         normalize: (why) => why.slice(0, 200),
       },
     },
     help: {
-      summary: {en: 'drain, resume or reboot compute nodes', ko: '계산 노드 drain, resume, 재부팅'},
+      summary: {en: 'drain, resume or reboot compute nodes', ko: '계산 노드 드레인, 재개, 재부팅'},
       inputs: {
         '--why': {
           en: 'reason that sinfo shows for drain and reboot; --reason goes to the audit log instead',

@@ -23,7 +23,7 @@ export const actionsSlurmPhrases = definePhrases(() => ({
   'No stored data. Slurm commands wait or fail for a few seconds; jobs keep running.':
     '저장된 데이터는 잃지 않습니다. Slurm 명령이 몇 초간 지연되거나 실패하며 작업은 계속 실행됩니다.',
   'Nothing. Running jobs finish normally. Nodes that are already drained or down stay so after the reboot.':
-    '없음. 실행 중인 작업은 끝까지 실행됩니다. 이미 drain 또는 down 상태인 노드는 재부팅 뒤에도 그 상태로 남습니다.',
+    '없음. 실행 중인 작업은 끝까지 실행됩니다. 이미 드레인 또는 down 상태인 노드는 재부팅 뒤에도 그 상태로 남습니다.',
   'Nothing. Running jobs finish normally, and no new jobs start on these nodes.':
     '없음. 실행 중인 작업은 끝까지 실행되고, 해당 노드에서 새 작업은 시작되지 않습니다.',
   'Nothing. A running job keeps running, and is held if it is requeued.':
@@ -48,17 +48,17 @@ export const actionsSlurmPhrases = definePhrases(() => ({
   'become the active controller': '활성 컨트롤러로 전환',
   'start the primary slurmctld (failback)': '1순위 slurmctld 시작(페일백)',
   'drain {nodes}: {why}': '{nodes} drain: {why}',
-  'resume {nodes}': '{nodes} 재개(resume)',
+  'resume {nodes}': '{nodes} 재개',
   'hold job {job}': '작업 {job} 보류',
   'release job {job}': '작업 {job} 보류 해제',
   'cancel job {job}': '작업 {job} 취소',
   '{hosts} (unresponsive)': '{hosts}(응답 없음)',
   'kill slurmctld on {ended} and keep {to} active': '{ended}의 slurmctld를 강제 종료하고 {to}을(를) 활성으로 유지',
   'kill slurmctld on {ended} and {given}': '{ended}의 slurmctld를 강제 종료하고 {given}',
-  'drain the node and wait for its jobs': '노드 drain 및 작업 완료 대기',
-  'drain the node': '노드 drain',
+  'drain the node and wait for its jobs': '노드 드레인 및 작업 완료 대기',
+  'drain the node': '노드 드레인',
   'wait for running jobs to finish': '실행 중인 작업 완료 대기',
-  'resume the node': '노드 resume',
+  'resume the node': '노드 재개',
   'stop Slurm on the controller': '컨트롤러의 Slurm 중지',
   'start accounting on the controller': '컨트롤러의 어카운팅 시작',
   'start Slurm on the controller': '컨트롤러의 Slurm 시작',
@@ -93,7 +93,7 @@ export const actionsSlurmPhrases = definePhrases(() => ({
   'configure the QOS {name}': 'QOS {name} 설정',
   'configure the Slurm account {name}': 'Slurm 어카운트 {name} 설정',
   'add {user} to the Slurm account {name}': '{user}을(를) Slurm 어카운트 {name}에 추가',
-  'resume nodes drained for missing GPUs': 'GPU 누락으로 drain된 노드 resume',
+  'resume nodes drained for missing GPUs': 'GPU 누락으로 드레인된 노드 재개',
   'requeue job {job}': '작업 {job} 재대기',
   'change the limits of job {job}: {limits}': '작업 {job}의 제한 변경: {limits}',
   'The job is killed if it has already run longer than its new time limit.':
@@ -101,6 +101,8 @@ export const actionsSlurmPhrases = definePhrases(() => ({
   'reboot {nodes} after running jobs finish': '실행 중인 작업이 끝나면 {nodes} 재부팅',
   'create reservation {name}: {settings}': '예약 {name} 생성: {settings}',
   'delete reservation {name}': '예약 {name} 삭제',
+  '--time 0 would kill the job immediately; give a longer limit, or cancel the job':
+    '--time 0은 작업을 즉시 종료시킵니다. 더 긴 제한을 지정하거나 작업을 취소하십시오',
   '--mode limit requires at least one limit to change': '--mode limit에는 변경할 제한을 하나 이상 지정해야 합니다',
   'write the settings and units of the Slurm lease': 'Slurm 리스의 설정과 유닛 작성',
   'issue the certificate for the Slurm lease': 'Slurm 리스용 인증서 발급',
