@@ -1,5 +1,5 @@
-// `npm run bench -- --workload`: job submission, the memory of our services, the pages of jobs, `report` and `exec`.
-// It fills the lab with jobs and with accounting rows that are not replicated, so the lab is useless afterwards.
+// `npm run bench -- --workload`: the memory of our services, the pages of jobs, `report` and `exec`. It fills the lab
+// with jobs and with accounting rows that are not replicated, so the lab is useless afterwards.
 
 import {existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
@@ -18,15 +18,12 @@ import {runOnHost} from '../run-on-host.ts';
 import {arrayFigure} from './array-figure.ts';
 import {run, sshOptions} from './command-figures.ts';
 import {buildBaseline, keyFigure} from './screen-figures.ts';
+import {reference, startReference} from './slurm-figures.ts';
 import {measureInterleaved, quantile, row} from './table.ts';
 import {watchConsole} from './watched-console.ts';
 
 const program = 'bin/hpcha-tui';
 const controllers = ['server1', 'server2', 'server3'];
-const reference = 'SLURM_CONF=/var/tmp/reference/slurm.conf';
-/** The firewall opens this port to the cluster's hosts, for srun. */
-const referencePort = 60_001;
-const submit = 'sbatch -Q --hold -D /tmp -o /dev/null --wrap true';
 
 /** Loading the jobs takes many minutes. */
 function on(lab: Lab, host: string, command: string, input?: string): Promise<string> {
@@ -35,29 +32,6 @@ function on(lab: Lab, host: string, command: string, input?: string): Promise<st
 
 async function addressOf(lab: Lab, host: string): Promise<string> {
   return (await on(lab, host, `getent hosts ${host}`)).split(' ')[0] ?? '';
-}
-
-/** Returns the controller of the active slurmctld, on which the reference runs too. */
-async function startReference(lab: Lab): Promise<string> {
-  const host = /at (\S+) is UP/.exec(await on(lab, 'server1', 'scontrol ping; true'))?.[1] ?? 'server1';
-  const script = readFileSync(join(import.meta.dirname, 'reference-slurmctld.sh'), 'utf8');
-  await on(lab, host, `systemctl -q is-active reference-slurmctld || sh -s ${referencePort}`, script);
-  return host;
-}
-
-async function submitFigure(lab: Lab): Promise<void> {
-  const host = await startReference(lab);
-  const count = 200;
-  const loop = (environment: string) => on(lab, host, `for n in $(seq ${count}); do ${environment} ${submit}; done`);
-  const ms = await measureInterleaved(5, {ours: () => loop(''), local: () => loop(reference)});
-  row({
-    what: 'one sbatch / with state on a local disk',
-    value: ms('ours') / count,
-    unit: 'ms',
-    baseline: ms('local') / count,
-    times: 2,
-  });
-  await on(lab, host, 'scancel -u root');
 }
 
 async function memoryFigure(lab: Lab): Promise<void> {
@@ -202,7 +176,6 @@ async function execFigure(lab: Lab): Promise<void> {
 
 export const workloadFigures: Readonly<Record<string, (lab: Lab) => Promise<void>>> = {
   memory: memoryFigure,
-  sbatch: submitFigure,
   exec: execFigure,
   array: arrayFigure,
   jobs: jobsPageFigures,

@@ -35,6 +35,7 @@ export const coverage: Readonly<Record<string, Coverage>> = {
   'disaster-recovery': {minutes: 11, subjects: ['backup'], also: ['setup']},
   drills: {minutes: 22, subjects: ['drills'], also: ['vip', 'redis', 'galera', 'volume'], parts: 3},
   'duplicate-vip': {minutes: 2, subjects: ['vip'], leavesLabIntact: true},
+  'durable-jobs': {minutes: 14, subjects: ['supervisor']},
   'failed-disk': {minutes: 4, subjects: ['supervisor'], also: ['volume']},
   'failure-during-maintenance': {minutes: 9, subjects: ['maintenance'], also: ['galera', 'volume']},
   faults: {minutes: 3, subjects: ['setup', 'runner', 'hosts']},

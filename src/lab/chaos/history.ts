@@ -35,8 +35,6 @@ export type Fault = {
   readonly hosts: readonly string[];
   readonly from: number;
   readonly until: number;
-  /** Whether the fault may stop a slurmctld on these hosts without warning. A full volume, for example, may not. */
-  readonly mayStopSlurm: boolean;
   readonly controllersLosingPower?: readonly string[];
 };
 

@@ -1,6 +1,5 @@
 // The text that a campaign prints besides its timeline: the schedule of a dry run, and the summary.
 
-import {missingJobs} from './checks/jobs.ts';
 import {outages, USER_OPERATIONS} from './checks/verdict.ts';
 import type {Violation} from './checks/violation.ts';
 import {describeStep, type Roles} from './describe-step.ts';
@@ -44,11 +43,8 @@ export function summaryLines(history: History, final: FinalState, violations: re
       .sort();
     return `${kind}: ${acknowledged(history, kind).length} acknowledged; longest gap: ${longest.join(', ')}`;
   });
-  const inWindow = 'items' in final.queue ? missingJobs(history, final.queue.items).inWindow : undefined;
-  const ids = inWindow?.map(({jobId}) => jobId).join(', ');
   return [
     ...load,
-    ...(ids === undefined ? [] : [`jobs lost within Slurm's 5 s window: ${ids === '' ? 'none' : ids}`]),
     ...history.recoveries.map(describeRecovery),
     ...violations.map(({check, what}) => `VIOLATION ${check}: ${what}`),
     violations.length === 0 ? 'PASSED' : 'FAILED',

@@ -14,7 +14,7 @@ import {lastActive, startLoad} from './load.ts';
 import {fillDisk, fillVolume, freeDisk, freeVolume, killDaemon, setFrozen} from './machine-faults.ts';
 import {dropPackets, packetLossRules, partitionRules} from './network-faults.ts';
 import {operate} from './operator.ts';
-import {DAEMONS, type Episode, type LastingFault, type Step} from './schedule.ts';
+import type {Episode, LastingFault, Step} from './schedule.ts';
 import type {StatusWatch} from './status-watch.ts';
 
 /** systemd kills a service that has not stopped after 90 s. */
@@ -50,10 +50,10 @@ async function runStep(stage: Stage, step: Step): Promise<void> {
       return throwIfCancelled(lab.signal, 'chaos campaign');
     case 'power-off': {
       const controllers = hosts.filter((host) => campaign.controllers.includes(host));
-      return recorded(campaign, hosts, true, () => powerOffAll(lab, hosts), controllers);
+      return recorded(campaign, hosts, () => powerOffAll(lab, hosts), controllers);
     }
     case 'shut-down':
-      return recorded(campaign, hosts, true, () =>
+      return recorded(campaign, hosts, () =>
         onEach(async (host) => {
           if (!(await shutDown(lab, host, SHUTDOWN_MS))) log(`${host} was halted: its shutdown did not finish`);
         }),
@@ -62,11 +62,11 @@ async function runStep(stage: Stage, step: Step): Promise<void> {
       await onEach((host) => boot(campaign, host));
       return;
     case 'restart-mariadb':
-      return recorded(campaign, hosts, false, () =>
+      return recorded(campaign, hosts, () =>
         onEach((host) => runOn(campaign, host, ['systemctl', 'restart', '--no-block', 'mariadb.service'])),
       );
     case 'kill':
-      return recorded(campaign, [roles[step.host]], DAEMONS[step.daemon].carriesSlurm, async () => {
+      return recorded(campaign, [roles[step.host]], async () => {
         if (!(await killDaemon(campaign, roles[step.host], step.daemon)))
           log(`skipped: ${step.daemon} does not run there`);
       });
@@ -82,7 +82,6 @@ async function runStep(stage: Stage, step: Step): Promise<void> {
 async function recorded(
   {history}: Campaign,
   hosts: readonly string[],
-  mayStopSlurm: boolean,
   inject: () => Promise<unknown>,
   controllersLosingPower: readonly string[] = [],
 ): Promise<void> {
@@ -90,7 +89,7 @@ async function recorded(
   try {
     await inject();
   } finally {
-    history.faults.push({hosts, from, until: Date.now(), mayStopSlurm, controllersLosingPower});
+    history.faults.push({hosts, from, until: Date.now(), controllersLosingPower});
   }
 }
 
@@ -103,7 +102,7 @@ async function boot(campaign: Campaign, host: string): Promise<void> {
 async function holdFault(stage: Stage, fault: LastingFault): Promise<void> {
   const {campaign, roles} = stage;
   const hosts = fault.kind === 'full-volume' ? [] : [roles[fault.host]];
-  await recorded(campaign, hosts, fault.kind !== 'full-volume', async () => {
+  await recorded(campaign, hosts, async () => {
     try {
       await setFault(campaign, roles, fault, true);
       await runSteps(stage, fault.during);

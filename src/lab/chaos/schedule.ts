@@ -9,16 +9,16 @@ export type Target = 'active' | 'standby1' | 'standby2' | 'node';
 export type Targets = readonly (Target | 'controllers')[];
 
 export const DAEMONS = {
-  slurmctld: {unit: 'slurmctld.service', command: 'slurmctld', carriesSlurm: true},
-  'slurm-supervisor': {unit: 'slurmctld.service', command: '', carriesSlurm: true},
-  etcd: {unit: 'hpcha-etcd.service', command: '', carriesSlurm: true},
-  'slurm-store': {unit: 'hpcha-slurm-store.service', command: '', carriesSlurm: true},
-  slurmdbd: {unit: 'slurmdbd.service', command: '', carriesSlurm: false},
-  mariadb: {unit: 'mariadb.service', command: '', carriesSlurm: false},
-  glusterd: {unit: 'glusterd.service', command: '', carriesSlurm: false},
-  brick: {unit: 'glusterd.service', command: 'glusterfsd', carriesSlurm: false},
-  redis: {unit: 'redis-server.service', command: '', carriesSlurm: false},
-  keepalived: {unit: 'keepalived.service', command: '', carriesSlurm: false},
+  slurmctld: {unit: 'slurmctld.service', command: 'slurmctld'},
+  'slurm-supervisor': {unit: 'slurmctld.service', command: ''},
+  etcd: {unit: 'hpcha-etcd.service', command: ''},
+  'slurm-store': {unit: 'hpcha-slurm-store.service', command: ''},
+  slurmdbd: {unit: 'slurmdbd.service', command: ''},
+  mariadb: {unit: 'mariadb.service', command: ''},
+  glusterd: {unit: 'glusterd.service', command: ''},
+  brick: {unit: 'glusterd.service', command: 'glusterfsd'},
+  redis: {unit: 'redis-server.service', command: ''},
+  keepalived: {unit: 'keepalived.service', command: ''},
 } as const;
 
 export type Daemon = keyof typeof DAEMONS;

@@ -48,7 +48,7 @@ export function describeProblems(status: Status): readonly string[] {
 }
 
 function summaryOf(status: Status): string {
-  const notable = status.findings.filter(({level, code}) => level !== 'info' || code === 'SlurmJobsNotSaved');
+  const notable = status.findings.filter(({level}) => level !== 'info');
   const codes = [...new Set(notable.map(({code}) => code))].sort();
   return `status: ${status.verdict}${codes.length === 0 ? '' : ` (${codes.join(', ')})`}`;
 }

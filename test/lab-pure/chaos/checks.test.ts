@@ -86,7 +86,6 @@ const faultAt100 = (host: string, more: Partial<Fault> = {}): Fault => ({
   hosts: [host],
   from: 100_000,
   until: 100_500,
-  mayStopSlurm: true,
   ...more,
 });
 const failoverAfter = (last: number) => (second: number) => {
@@ -133,40 +132,9 @@ describe('writes', () => {
 });
 
 describe('a missing job', () => {
-  it.each([95, 99, 104])(
-    'passes if it was acknowledged at %i s and the active controller failed at 100 s',
-    (second) => {
-      expect(failedChecks(failover, {queue: queueWithout(second)})).toEqual([]);
-    },
-  );
-
-  it.each([93, 106])('fails if it was acknowledged at %i s and the active controller failed at 100 s', (second) => {
+  it.each([93, 99, 104])('fails if it was acknowledged at %i s and the active controller failed at 100 s', (second) => {
     expect(failedChecks(failover, {queue: queueWithout(second)})).toEqual(['lost-job']);
   });
-
-  it('fails if the fault hit a standby and Slurm went on', () => {
-    expect(failedChecks(historyOf({faults: [faultAt100('server2')]}), {queue: queueWithout(99)})).toEqual(['lost-job']);
-  });
-
-  it('passes if a fault on the standbys stopped Slurm', () => {
-    const history = historyOf({active: failoverAfter(103), faults: [faultAt100('server2')]});
-    expect(failedChecks(history, {queue: queueWithout(102)})).toEqual([]);
-  });
-
-  it('passes during a long fault only right before the failover', () => {
-    const history = historyOf({active: failoverAfter(140), faults: [faultAt100('server1', {until: 160_000})]});
-    expect(failedChecks(history, {queue: queueWithout(138)})).toEqual([]);
-    expect(failedChecks(history, {queue: queueWithout(120)})).toEqual(['lost-job']);
-  });
-
-  it.each([[[]], [[faultAt100('server1', {mayStopSlurm: false})]]])(
-    'fails if Slurm moved with the faults %j',
-    (faults) => {
-      expect(failedChecks(historyOf({active: failoverAfter(99), faults}), {queue: queueWithout(98)})).toEqual([
-        'lost-job',
-      ]);
-    },
-  );
 
   it.each([{key: 'another'}, {state: 'FAILED'}])('fails if its ID is listed with %j', (change) => {
     const items = [...queueWithout(50).items, {...heldJob(50), ...change}];
@@ -175,7 +143,7 @@ describe('a missing job', () => {
 });
 
 describe('jobs', () => {
-  it('fail if an ID is issued twice, also within the window', () => {
+  it('fail if an ID is issued twice, also across a failover', () => {
     const operations = failover.operations.map((each) => (each.key === 'short-job-110' ? {...each, jobId: 99} : each));
     expect(failedChecks({...failover, operations})).toEqual(['job-id-reused']);
   });
@@ -184,9 +152,9 @@ describe('jobs', () => {
     expect(failedChecks(historyOf(), {jobStarts: startsAt()})).toEqual(['job-cannot-run']);
   });
 
-  it('fail if a job runs twice, unless its first start could not have been saved', () => {
+  it('fail if a job runs twice, also if it first started just before a failover', () => {
     expect(failedChecks(failover, {jobStarts: startsAt(80, 120)})).toEqual(['job-ran-twice']);
-    expect(failedChecks(failover, {jobStarts: startsAt(98, 120)})).toEqual([]);
+    expect(failedChecks(failover, {jobStarts: startsAt(98, 120)})).toEqual(['job-ran-twice']);
   });
 
   it.each([
@@ -257,7 +225,6 @@ describe('unsynced files and Redis keys', () => {
     hosts,
     from: second * 1000,
     until: second * 1000,
-    mayStopSlurm: true,
     controllersLosingPower: hosts,
   });
 

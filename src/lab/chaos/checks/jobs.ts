@@ -1,26 +1,17 @@
 // No job is lost, killed or run twice, and no job ID is issued twice.
 
-import {acknowledged, type FinalState, type History, type Operation, type QueuedJob, timeOf} from '../history.ts';
-import {touchesWindow, unsavedWindows} from './unsaved-window.ts';
+import {acknowledged, type FinalState, type History, timeOf} from '../history.ts';
 import {unreadable, type Violation, violationOf} from './violation.ts';
 
-type MissingJobs = {readonly inWindow: readonly Operation[]; readonly outsideWindow: readonly Operation[]};
-
-/** Held jobs that were acknowledged and are no longer pending under the same ID and name. */
-export function missingJobs(history: History, queue: readonly QueuedJob[]): MissingJobs {
-  const pending = new Map(queue.filter(({state}) => state === 'PENDING').map(({jobId, key}) => [jobId, key]));
-  const windows = unsavedWindows(history);
-  const missing = acknowledged(history, 'held-job').filter(({jobId, key}) => pending.get(jobId ?? 0) !== key);
-  const inWindow = missing.filter(({start, end}) => touchesWindow(windows, start, end));
-  return {inWindow, outsideWindow: missing.filter((job) => !inWindow.includes(job))};
-}
-
+/** A held job that was acknowledged must still be pending under the same ID and name. */
 export function checkQueue(history: History, {queue}: FinalState): readonly Violation[] {
   if ('error' in queue) return [unreadable('the job queue', queue)];
+  const pending = new Map(queue.items.filter(({state}) => state === 'PENDING').map(({jobId, key}) => [jobId, key]));
+  const missing = acknowledged(history, 'held-job').filter(({jobId, key}) => pending.get(jobId ?? 0) !== key);
   return violationOf(
     'lost-job',
-    'jobs that were acknowledged outside the 5 s window are not in the queue',
-    missingJobs(history, queue.items).outsideWindow.map(({jobId, end}) => `${jobId} (${timeOf(history, end)})`),
+    'jobs that were acknowledged are not in the queue',
+    missing.map(({jobId, end}) => `${jobId} (${timeOf(history, end)})`),
   );
 }
 
@@ -34,15 +25,12 @@ export function checkJobIds(history: History): readonly Violation[] {
   );
 }
 
-/** All jobs are submitted with --no-requeue, so only a start that Slurm had not saved yet may be repeated. */
+/** All jobs are submitted with --no-requeue, so not even the failure of a compute node may repeat a start. */
 export function checkJobStarts(history: History, {jobStarts, released}: FinalState): readonly Violation[] {
   const unread = jobStarts.flatMap((read) => ('error' in read ? [unreadable('the log of job starts', read)] : []));
   if (unread.length > 0) return unread;
   const starts = jobStarts.flatMap((read) => ('items' in read ? read.items : [])).toSorted((a, b) => a.at - b.at);
-  const windows = unsavedWindows(history);
-  const repeated = [...Map.groupBy(starts, ({jobId, key}) => `${jobId} ${key}`)].filter(([, runs]) =>
-    runs.slice(0, -1).some(({at}) => !touchesWindow(windows, at, at)),
-  );
+  const repeated = [...Map.groupBy(starts, ({jobId, key}) => `${jobId} ${key}`)].filter(([, runs]) => runs.length > 1);
   const neverStarted = released.filter((job) => !starts.some(({jobId, key}) => jobId === job.jobId && key === job.key));
   return [
     ...violationOf(

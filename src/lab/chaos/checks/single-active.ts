@@ -12,7 +12,7 @@ export type ActiveSpan = {readonly host: string; readonly from: number; readonly
 /**
  * A response was given at some moment of its probe, so a span lasts from the first probe's end to the last one's start.
  */
-export function activeSpans(history: History): readonly ActiveSpan[] {
+function activeSpans(history: History): readonly ActiveSpan[] {
   const spans: {host: string; from: number; until: number}[] = [];
   const open = new Map<string, (typeof spans)[number]>();
   for (const {kind, host, start, end, acknowledged: isActive} of history.operations) {
