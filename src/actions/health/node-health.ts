@@ -21,7 +21,7 @@ import {fence} from '../slurm/lease/deploy-fence.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {siteSlurmValue} from '../slurm/site-text.ts';
 import {scriptsDirectory, systemdDirectory} from '../web/paths.ts';
-import {chains, healthScript, noHold, prologScript} from './site-programs.ts';
+import {chains, definesNodes, healthScript, noHold, prologScript} from './site-programs.ts';
 
 /** The path in slurm.conf shows whether the site's prolog runs too, so `discover` does not lose that. */
 const prologs = {alone: prologScript, withSite: `${scriptsDirectory}/node-and-site-prolog`};
@@ -33,14 +33,16 @@ export function nodeHealthOptions(
 ): Readonly<Record<string, string | number>> {
   const isUnset = (key: string): boolean => siteSlurmValue(snapshot, config, key) === undefined;
   const hasSiteProlog = config.slurm.prolog !== undefined;
+  // Slurm drains a node on which the prolog is missing.
+  const setsProlog = isUnset('Prolog') && !definesNodes(snapshot, config);
   // slurmctld sends the request to all nodes at once.
   const interval = slurmNodes(config).length <= 1000 ? 30 : 300;
   return {
     ...(isUnset('HealthCheckProgram') && {HealthCheckProgram: healthScript}),
     ...(isUnset('HealthCheckProgram') && isUnset('HealthCheckInterval') && {HealthCheckInterval: interval}),
-    ...(isUnset('Prolog') && {Prolog: hasSiteProlog ? prologs.withSite : prologs.alone}),
+    ...(setsProlog && {Prolog: hasSiteProlog ? prologs.withSite : prologs.alone}),
     // A job is not at fault for a dead mount, so it waits for another node. A site's prolog may rely on the hold.
-    ...(isUnset('Prolog') && isUnset('SchedulerParameters') && !hasSiteProlog && {SchedulerParameters: noHold}),
+    ...(setsProlog && isUnset('SchedulerParameters') && !hasSiteProlog && {SchedulerParameters: noHold}),
   };
 }
 

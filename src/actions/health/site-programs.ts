@@ -13,13 +13,18 @@ export const noHold = 'nohold_on_prolog_fail';
 
 export type Chain = {readonly path: string; readonly isProlog: boolean; readonly siteProgram: string};
 
+/** The nodes that the site defines in its own words do not get our scripts. */
+export function definesNodes(snapshot: Snapshot, config: ClusterConfig): boolean {
+  return slurmEntities(siteSlurmText(snapshot, config), 'NodeName').size > 0;
+}
+
 /** The scripts that the nodes need for the site's settings. */
 export function chains(snapshot: Snapshot, config: ClusterConfig): readonly Chain[] {
   const {options = {}, lines = []} = config.slurm;
   const settings = [...Object.entries(options), ...slurmLines(lines.join('\n')).flat()];
   const all = settings.flatMap(([key, value]) => chainOf(key, String(value)) ?? []);
-  // The nodes that the site defines in its own words do not get our scripts, so only a name that it gave is used.
-  const hasOwnNodes = slurmEntities(siteSlurmText(snapshot, config), 'NodeName').size > 0;
+  // With such nodes, only a name that the site gave is used.
+  const hasOwnNodes = definesNodes(snapshot, config);
   const needed = all.filter(({path}) => !hasOwnNodes || settings.some(([, value]) => value === path));
   return [...new Map(needed.map((chain) => [chain.path, chain])).values()];
 }

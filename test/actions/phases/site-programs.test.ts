@@ -57,3 +57,8 @@ it.each([
 ])('with %j, SchedulerParameters is %s', (slurm, value) => {
   expect(deployed(slurm).setting('SchedulerParameters')).toBe(value);
 });
+
+it('names no prolog of ours if the site defines nodes, which do not get the script', () => {
+  expect(deployed({}).setting('Prolog')).toContain('node-prolog');
+  expect(deployed({lines: ['NodeName=own CPUs=8']}).setting('Prolog')).toBeUndefined();
+});
