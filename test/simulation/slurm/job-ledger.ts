@@ -54,6 +54,11 @@ export class JobLedger {
     this.#started.add(id);
   }
 
+  requeued(id: number): void {
+    if (this.isProtected && this.#completed.has(id))
+      this.#world.observer.fail('a finished job does not run again', `job ${id} is requeued`);
+  }
+
   completed(id: number): void {
     this.#completed.add(id);
   }

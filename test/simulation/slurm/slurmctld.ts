@@ -252,7 +252,10 @@ export class Slurmctld {
     }
     if (this.#isRegistrationDue && this.host.gate.isOpen && this.unresponsive.size === 0) {
       this.#isRegistrationDue = false;
-      for (const id of this.missingJobs) if (!this.#launched.has(id)) this.#requeue(id);
+      for (const id of this.missingJobs.filter((each) => !this.#launched.has(each))) {
+        world.observer.jobs.requeued(id);
+        this.#requeue(id);
+      }
     }
     this.process.after(1000, () => this.#contactNodes());
   }
