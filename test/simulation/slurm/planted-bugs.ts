@@ -5,7 +5,7 @@ export const plantedBugs = [
   {
     bug: 'a reply that is released before the commit',
     guarantee: 'an acknowledged change survives',
-    firstSeed: 1,
+    firstSeed: 31,
     file: 'active/save-loop.ts',
     from: 'const isCommitted =',
     to: 'if (ticket !== null) hook.release(ticket); const isCommitted =',
@@ -13,7 +13,7 @@ export const plantedBugs = [
   {
     bug: 'a launch that does not wait for a save',
     guarantee: 'no job starts twice',
-    firstSeed: 1,
+    firstSeed: 113,
     file: 'hook/passing-messages.ts',
     from: 'SRUN_PING: 7001',
     to: 'REQUEST_BATCH_JOB_LAUNCH: 4005',
@@ -21,7 +21,7 @@ export const plantedBugs = [
   {
     bug: 'a completion that does not wait for a save',
     guarantee: 'a finished job does not run again',
-    firstSeed: 1,
+    firstSeed: 167,
     file: 'hook/passing-messages.ts',
     from: 'SRUN_PING: 7001',
     to: 'REQUEST_COMPLETE_BATCH_SCRIPT: 5018',
@@ -29,7 +29,7 @@ export const plantedBugs = [
   {
     bug: 'a successor that does not let the nodes register',
     guarantee: 'a job that never arrived is requeued',
-    firstSeed: 1,
+    firstSeed: 601,
     file: 'active/node-sweep.ts',
     from: 'hook.pingNodes();',
     to: '',
@@ -37,7 +37,7 @@ export const plantedBugs = [
   {
     bug: 'a commit that ignores the lease',
     guarantee: 'only the holder changes the state',
-    firstSeed: 18,
+    firstSeed: 9,
     file: 'lease/held-lease.ts',
     from: '{key: holderKey, value: JSON.stringify(this.holder)},',
     to: '',
@@ -53,7 +53,7 @@ export const plantedBugs = [
   {
     bug: 'a gate whose timer outlasts the lease',
     guarantee: 'only the holder has an open gate',
-    firstSeed: 62,
+    firstSeed: 92,
     file: 'active/network-gate.ts',
     from: 'Math.floor(ms)',
     to: 'Math.floor(2 * ms)',
@@ -61,7 +61,7 @@ export const plantedBugs = [
   {
     bug: 'a fencing token that does not grow',
     guarantee: 'a replaced slurmctld commands no node',
-    firstSeed: 398,
+    firstSeed: 84,
     file: 'active/network-gate.ts',
     from: 'Math.min(term, maxToken)',
     to: '1',
@@ -77,7 +77,7 @@ export const plantedBugs = [
   {
     bug: 'a successor that skips no job IDs',
     guarantee: 'no job ID is issued twice',
-    firstSeed: 9,
+    firstSeed: 2,
     file: 'active/prepare-state.ts',
     from: 'source.isFinal ? saved : skipJobIds(source.nextJobId, jobIds)',
     to: 'saved',
@@ -85,7 +85,7 @@ export const plantedBugs = [
   {
     bug: 'a start that does not confirm the loaded queue',
     guarantee: 'slurmctld starts from the last saved state',
-    firstSeed: 268,
+    firstSeed: 718,
     file: 'active/term.ts',
     from: 'expected === null || result.value >= expected',
     to: 'true',
@@ -93,7 +93,7 @@ export const plantedBugs = [
   {
     bug: 'a failover after a rejected sbatch',
     guarantee: 'only a failure or an operator moves slurmctld',
-    firstSeed: 236,
+    firstSeed: 347,
     file: 'active/save-watch.ts',
     from: 'await this.#daemon.requestSave()',
     to: 'true',
@@ -101,7 +101,7 @@ export const plantedBugs = [
   {
     bug: 'a failover after a disk stall on the leader of etcd',
     guarantee: 'only a failure or an operator moves slurmctld',
-    firstSeed: 211,
+    firstSeed: 30,
     file: 'lease/held-lease.ts',
     from: '!isOwnHead || hasOtherHolder',
     to: 'true',
