@@ -140,3 +140,25 @@ describe('a release upgrade', () => {
     );
   });
 });
+
+describe('the partitions that a failed release upgrade has closed', () => {
+  const reopens = ({title}: Plan['steps'][number]) => String(title).includes('reopen the partitions');
+
+  it('are reopened by the next start on the same host, also after a second attempt, and only once', () => {
+    const closing = lifecyclePlans['upgrade --to, installation']().steps.findLast(
+      ({stage}) => stage === 'upgrade-queue',
+    );
+    const input = {from: 4, to: 4};
+    const start = plannerOf('phases').plan({config: configWith(3), snapshot: servingCluster(), input, overrides: []});
+    const {on, operation} = planOf(start).steps.find(reopens);
+    const host = scratchHost(
+      {sinfo: 'cat open', squeue: '', scontrol: 'echo "$2 $3" >>calls; echo "cpu down" >open'},
+      {open: 'cpu up\nold down\n', 'var/lib/hpcha/.keep': ''},
+    );
+    const run = ([, , program, , ...args]: readonly string[]) => host.run(program, ...args).status;
+    expect([run(operation.unless.argv), run(closing.operation.argv), run(closing.operation.argv)]).toEqual([0, 0, 0]);
+    expect([run(operation.unless.argv), run(operation.argv), run(operation.unless.argv)]).toEqual([1, 0, 0]);
+    expect(host.read('calls')).toMatch(/^PartitionName=cpu State=\w+\nPartitionName=cpu State=UP\n$/);
+    expect(on).toBe(closing.on);
+  });
+});

@@ -16,6 +16,7 @@ import {
 import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {check, step} from '../step.ts';
 import {mountChecks} from '../storage/mount-checks.ts';
+import {reopenPartitionSteps} from '../upgrade/reopen-partitions.ts';
 import {slurmControl} from './control.ts';
 import type {Daemon} from './deploy-files.ts';
 import type {FirstController} from './first-controller.ts';
@@ -155,6 +156,7 @@ export function nodeSteps(
       after: [check('slurm-nodes-usable', {bin: slurmPaths(config).bin, nodes: awaited.map(({hostname}) => hostname)})],
       timeoutMs: nodesUsableTimeoutMs(config),
     }),
+    ...reopenPartitionSteps('slurm-nodes-ready', config),
   ];
 }
 

@@ -52,5 +52,6 @@ export const actionsUpgradePhrases = definePhrases(() => ({
   'Nothing. Fault tolerance is reduced by one controller during the upgrade. To roll back, reinstall the old packages and run maintenance off {host}.':
     '없음. 업그레이드 중에는 장애 허용이 한 대 줄어듭니다. 롤백하려면 이전 패키지를 다시 설치하고 maintenance off {host}을(를) 실행하십시오.',
   'try the new packages on one node': '노드 한 대에 새 패키지 먼저 적용',
+  'reopen the partitions that an upgrade has closed': '업그레이드가 닫은 파티션 다시 열기',
   'upgrade the packages of the other compute nodes': '나머지 계산 노드의 패키지 업그레이드',
 }));
