@@ -92,7 +92,7 @@ export function matrixRows(
 
   function hostCell(service: ServiceId, host: HostName, seen: Cell | undefined): Row {
     return cellSpans(seen, {
-      lastWord: state.lastWords[cellKey(service, host)],
+      lastLabel: state.lastLabels[cellKey(service, host)],
       now: state.now,
       style,
       width: columns.width,

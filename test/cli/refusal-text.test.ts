@@ -21,7 +21,7 @@ function overridesIn(text: string): readonly string[] {
 }
 
 describe('a refusal as text', () => {
-  it.each(languages)('tells one override once where the sentence tells it, %s', (language) => {
+  it.each(languages)('does not repeat an override that the message already names, %s', (language) => {
     const params = {ago: 5, left: 55};
     const moved: Finding = {code: 'VipMovedJustNow', level: 'critical', where: 'server2', params, overridable: true};
     expect(overridesIn(refusalText([moved], language))).toEqual(['VipMovedJustNow:server2']);

@@ -77,7 +77,7 @@ it('a password whose whole section is missing is reported without a line number'
   expect(messages(text)).toMatch(/^c\.yaml: redis\.password: Redis requires a password/);
 });
 
-it('two controllers are told about the witness', () => {
+it('the error for two controllers suggests a witness', () => {
   const text = example.replace(/ {4}- hostname: server3\n.*\n.*\n/, '');
   expect(messages(text)).toContain('add a third controller, or add a small host as nodes.witness');
 });

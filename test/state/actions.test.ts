@@ -62,7 +62,7 @@ describe('the menu of actions', () => {
     expect(topLayer(menu)).toMatchObject({kind: 'actions', service: 'keepalived'});
   });
 
-  it('asks for what the action wants to know, one after the other, and then for its plan with exactly that', () => {
+  it('prompts for each field in turn, and then requests the plan with that input', () => {
     const asked = after(console3(), [press('actions'), press('open', 'action:failover-vip')]);
     expect(topLayer(asked)).toMatchObject({kind: 'choose', field: 0});
     const chosen = after(asked, [press('open', 'choice:server2')]);
@@ -86,7 +86,7 @@ describe('the menu of actions', () => {
     expect(topLayer(field)).toMatchObject({kind: 'field', fault: true});
   });
 
-  it('asks at once for the plan of an action that wants to know nothing', () => {
+  it('requests the plan immediately if the action has no fields', () => {
     const {effects} = reduce(after(console3(), [press('actions')]), press('open', 'action:bootstrap-galera'));
     expect(effects).toMatchObject([{type: 'plan-action', request: {action: 'bootstrap-galera', input: {}}}]);
   });
@@ -210,7 +210,7 @@ describe('an action that wants evidence first', () => {
     {type: 'run-accepted', ticket: 1, runId: '7f3'},
   ]);
 
-  it('is asked again by itself when the run that collects it is done', () => {
+  it('is requested again automatically when the run that collects it is done', () => {
     const {state, effects} = reduce(running, ended('done'));
     expect(effects).toContainEqual({
       type: 'plan-action',
@@ -220,7 +220,7 @@ describe('an action that wants evidence first', () => {
     expect(topLayer(state)).toMatchObject({kind: 'plan', round: 1});
   });
 
-  it('is not asked again when that run failed, and never while the operator looks at something else', () => {
+  it('is not requested again if that run failed, or while another page is open', () => {
     expect(reduce(running, ended('failed')).effects).toEqual([{type: 'list-runs'}]);
     const elsewhere = reduce(after(running, [press('back')]), ended('done'));
     expect(elsewhere.effects).toEqual([{type: 'list-runs'}]);

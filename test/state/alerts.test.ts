@@ -57,7 +57,7 @@ describe('an alert', () => {
     expect(alertsBetween(mariadbAt('ok', 0), worse).map(({subject}) => subject)).toEqual(['cluster']);
   });
 
-  it('counts how often it came again while nobody had acknowledged it', () => {
+  it('counts how often it recurred before it was acknowledged', () => {
     const flapping = [0, 1, 2, 3, 4, 5].map((second) => judged(second % 2 === 0 ? 'ok' : 'warning', second));
     const {alerts} = after(buildState(), flapping);
     expect(alerts).toHaveLength(1);
@@ -117,7 +117,7 @@ describe('the bell', () => {
     expect(rings([judged('ok', 0), ...flap(1), ...flap(62)])).toHaveLength(2);
   });
 
-  it('rings again at once for something worse than it rang for', () => {
+  it('rings again immediately for a higher severity', () => {
     expect(rings([judged('ok', 0), judged('warning', 1), judged('critical', 3)])).toHaveLength(2);
   });
 

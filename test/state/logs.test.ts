@@ -100,7 +100,7 @@ describe('the page of the log', () => {
     return top;
   };
 
-  it('asks for the journals when it is opened, and lets go of them and of every line when it is left', () => {
+  it('follows the systemd journals while it is open, and releases them and their lines when it is closed', () => {
     const open = reduce(buildState(), {type: 'command', id: 'logs', at: 0, extent: {items: null, last: 0, page: 1}});
     expect(open.effects).toContainEqual({type: 'follow-logs', span: 'recent'});
     const left = reduce(opened, {type: 'command', id: 'back', at: 0, extent: {items: null, last: 0, page: 1}});
@@ -118,7 +118,7 @@ describe('the page of the log', () => {
     expect(layer(after(opened, 'log-pause', 'log-pause')).held).toBeNull();
   });
 
-  it('uses the words of a filter while they are typed, and gives them back with Esc', () => {
+  it('applies a filter while it is typed, and restores the previous one with Esc', () => {
     const typing = after(opened, 'log-filter');
     const typed = [...'!err'].reduce((state, text) => reduce(state, {type: 'typed', text, at: 0}).state, typing);
     expect(typed.layers.find((one) => one.kind === 'logs')?.filter.words).toBe('!err');

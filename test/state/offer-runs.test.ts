@@ -45,7 +45,7 @@ describe('a run from earlier', () => {
     expect(topLayer(later).kind).toBe('overview');
   });
 
-  it('whose Runner is gone is told of as an orphan, unless that was long ago', () => {
+  it('whose Runner has exited is reported as an orphan, unless it is old', () => {
     expect(after(buildState(), [listed(run('orphaned'))]).notice?.text).toBe('notice.orphaned');
     expect(after(buildState(), [listed(run('orphaned', startOfTest - 90_000_000))]).notice).toBeNull();
   });

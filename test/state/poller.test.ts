@@ -56,7 +56,7 @@ function poll(tasks: readonly PollTask[]) {
 }
 
 describe('polling', () => {
-  it('asks at the interval of the probe and judges answers that come together at once', async () => {
+  it('polls at the interval of the probe, and judges simultaneous responses together', async () => {
     const one = fakeTask(() => ({answered: true, tookMs: 10}), 1000, 'a');
     const two = fakeTask(() => ({answered: true, tookMs: 20}), 1000, 'b');
     const {listener, poller} = poll([one.task, two.task]);
@@ -68,7 +68,7 @@ describe('polling', () => {
     poller.stop();
   });
 
-  it('waits for every first answer before the first judgement, but not for a silent controller', async () => {
+  it('waits for every first response before the first judgement, but not for an unresponsive controller', async () => {
     const quick = fakeTask(() => ({answered: true, tookMs: 10}), 5000, 'a');
     const silent = fakeTask(() => ({answered: false, tookMs: 8000}), 5000, 'b');
     const {listener, poller} = poll([quick.task, silent.task]);
@@ -89,7 +89,7 @@ describe('polling', () => {
     poller.stop();
   });
 
-  it('asks again at once after a first bad answer, and then at its interval', async () => {
+  it('polls again immediately after the first bad reading, and then at its interval', async () => {
     let good = true;
     const {task, asked} = fakeTask(() => ({answered: good, tookMs: 0}), 5000);
     const {poller} = poll([task]);
@@ -115,7 +115,7 @@ describe('polling', () => {
     poller.stop();
   });
 
-  it('asks nothing and tells nothing after it was stopped', async () => {
+  it('neither polls nor notifies after it was stopped', async () => {
     const {task, asked} = fakeTask(() => ({answered: true, tookMs: 300}), 1000);
     const {poller, listener} = poll([task]);
     await vi.advanceTimersByTimeAsync(100);
@@ -140,8 +140,8 @@ describe('the history for the judges', () => {
   });
 });
 
-describe('a change that was told', () => {
-  it('is looked at at once and again when it has settled, then the interval holds again', async () => {
+describe('a reported change', () => {
+  it('is probed immediately and again when it has settled, and then at the interval', async () => {
     const {task, asked} = fakeTask(() => ({answered: true, tookMs: 10}), 5000);
     const {poller} = poll([task]);
     await vi.advanceTimersByTimeAsync(1000);
@@ -169,7 +169,7 @@ describe('a change that was told', () => {
     poller.stop();
   });
 
-  it('told a thousand times in a second is looked at a few times', async () => {
+  it('is probed only a few times if it is reported a thousand times in a second', async () => {
     const {task, asked} = fakeTask(() => ({answered: true, tookMs: 10}), 5000);
     const {poller} = poll([task]);
     await vi.advanceTimersByTimeAsync(1000);
@@ -210,7 +210,7 @@ describe('a change that was told', () => {
     expect(asked.length - before).toBeGreaterThanOrEqual(9);
   });
 
-  it('asks what is watched in one breath, so that an idle cluster is judged once an interval', async () => {
+  it('polls the watched services together, so that an idle cluster is judged once per interval', async () => {
     const tasks = [0, 3, 30].map((tookMs) => ({
       ...fakeTask(() => ({answered: true, tookMs}), 2000).task,
       watchedMs: 10_000,
@@ -232,7 +232,7 @@ describe('a change that was told', () => {
     expect(listener).toHaveBeenCalledTimes(6);
   });
 
-  it('asks at its own share of the wall clock, so that several machines do not look in the same second', async () => {
+  it('polls at its own offset on the wall clock, so that several hosts do not probe in the same second', async () => {
     vi.setSystemTime(1_700_000_004_321);
     const {task, asked} = fakeTask(() => ({answered: true, tookMs: 40}), 2000);
     const poller = startPoller({

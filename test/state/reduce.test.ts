@@ -260,11 +260,11 @@ describe('leaving', () => {
     },
   } as const satisfies ConsoleEvent;
 
-  it('leaves at once when no run is attached', () => {
+  it('quits immediately if no run is attached', () => {
     expect(play(buildState(), [command('quit')]).effects).toEqual([{type: 'quit'}]);
   });
 
-  it('asks while a run is going on, and says that it goes on', () => {
+  it('prompts during a run, and says that the run continues', () => {
     const attached = after(buildState({mode: 'operate'}), [
       ...plannedAs('safe'),
       command('yes'),
@@ -278,7 +278,7 @@ describe('leaving', () => {
     expect(play(asked.state, [command('quit')]).effects).toEqual([{type: 'quit'}]);
   });
 
-  it('follows an earlier run again when its page comes back, and never asks that one to stop for a later one', () => {
+  it('follows an earlier run again when its page returns, and never cancels it in place of a later one', () => {
     const startedAs = (runId: string): ConsoleEvent => ({
       type: 'run-event',
       runId,
@@ -300,7 +300,7 @@ describe('leaving', () => {
     ]);
   });
 
-  it('asks also while a run goes on whose page gave way to that of an earlier one', () => {
+  it('also prompts during a run whose page was replaced by that of an earlier run', () => {
     const listed = {title: 't', actor: 'a', startedAt: 1, reason: null, tookMs: null, counts: null};
     const runs = [{...listed, runId: 'bbbb', state: 'running'} as const];
     const {effects, state} = play(buildState(), [{type: 'runs-listed', runs}, command('no'), command('quit')]);
@@ -340,7 +340,7 @@ describe('the feed', () => {
     expect(state.feed).toEqual([]);
   });
 
-  it('tells a lost controller once, not once for each of its services', () => {
+  it('reports a failed controller once, not once for each of its services', () => {
     const state = after(buildState(), [
       judged(),
       judged(buildJudgement({lost: ['server3'], confirmedLost: ['server3']})),
@@ -350,7 +350,7 @@ describe('the feed', () => {
     expect(back.feed.some((entry) => entry.kind === 'reach' && entry.answers)).toBe(true);
   });
 
-  it('tells a moved VIP', () => {
+  it('reports that the VIP has moved', () => {
     const state = after(buildState(), [judged(), judged(buildJudgement({owners: ['server2']}))]);
     expect(state.feed).toMatchObject([{kind: 'vip', from: ['server1'], to: ['server2']}]);
   });

@@ -44,7 +44,7 @@ describe('series', () => {
     expect(Object.keys(recorded(judgements).series)).toHaveLength(once);
   });
 
-  it('have a gap, not a zero, where nobody saw anything', () => {
+  it('have a gap, not a zero, where there was no reading', () => {
     const all = recorded([
       withFacts(start, {load1: 1}),
       withFacts(start + stepMs, {}, 'lost'),
@@ -54,7 +54,7 @@ describe('series', () => {
     expect(newestOf(seriesOf(all, 'host', 'load1', 'server1'))).toBe(2);
   });
 
-  it('begin anew after a silence longer than themselves, and when the clock goes back', () => {
+  it('restart after a gap longer than their window, and when the clock goes back', () => {
     const silent = recorded([withFacts(start, {load1: 1}), withFacts(start + (points + 5) * stepMs, {load1: 2})]);
     expect(seriesOf(silent, 'host', 'load1', 'server1')).toEqual([2]);
     const back = recorded([withFacts(start, {load1: 1}), withFacts(start - stepMs, {load1: 3})]);
@@ -73,7 +73,7 @@ describe('series', () => {
 });
 
 describe('a trend', () => {
-  it('is only told of half a minute and more, and ends only if it falls', () => {
+  it('needs at least half a minute of data, and predicts an end only if the value falls', () => {
     expect(trendOf([])).toEqual({kind: 'unknown'});
     expect(trendOf([100, 90, 80])).toEqual({kind: 'unknown'});
     expect(trendOf([100, 90, 80, 70])).toEqual({kind: 'falling', perSecond: 1, etaSeconds: 70});
@@ -81,7 +81,7 @@ describe('a trend', () => {
     expect(trendOf([0, 10, 20, 30])).toMatchObject({kind: 'rising', perSecond: 1});
   });
 
-  it('looks at the last two minutes and over gaps', () => {
+  it('uses the last two minutes, and ignores gaps', () => {
     const slowed = [
       ...Array.from({length: 40}, (_, index) => 1000 - index * 20),
       ...Array.from({length: 12}, () => 200),

@@ -28,7 +28,7 @@ const judged = (options: Parameters<typeof buildJudgement>[0] = {}): ConsoleEven
 const tick = (ms: number): ConsoleEvent => ({type: 'tick', at: startOfTest + ms, zoneOffsetMinutes: 0});
 
 describe('announcing', () => {
-  it('shows what the operator does at once', () => {
+  it('shows the input of the operator immediately', () => {
     const {store, shown} = watchedStore();
     store.dispatch({type: 'resized', columns: 100, rows: 30});
     expect(shown).toHaveBeenCalledTimes(1);

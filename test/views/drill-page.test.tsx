@@ -15,14 +15,14 @@ function at(columns: number, rows: number, language: 'en' | 'ko' = 'en'): Consol
 }
 
 describe('a drill on the screen', () => {
-  it('opens by itself when a run that is followed turns out to be one, and Esc leads to its steps', () => {
+  it('opens automatically if the followed run is a drill, and Esc leads to its steps', () => {
     const shown = after(at(120, 40), drill.running);
     expect(topLayer(shown).kind).toBe('drill');
     expect(topLayer(after(shown, [command('back')])).kind).toBe('run');
     expect(topLayer(after(shown, [command('back'), command('drill')])).kind).toBe('drill');
   });
 
-  it('says who is silent, who came back, what was expected, and when the target is restored without us', () => {
+  it('shows which services are down or recovered, the prediction, and when the target is restored automatically', () => {
     const text = drawFrame(after(at(160, 40), drill.running)).lines;
     expect(text.find((line) => /^ slurm +server2/.test(line))).toMatch(/✖ down 8 s/);
     expect(text.find((line) => /^ mariadb +server2/.test(line))).toMatch(/█+·+█+ +✔ writes +1\.6 s +2\.5 s/);
@@ -41,13 +41,13 @@ describe('a drill on the screen', () => {
     expect(lines.find((line) => line.startsWith(' slurm '))).toMatch(/✖ down/);
   });
 
-  it('tells what was silent from what was answered without colours and without Unicode', () => {
+  it('distinguishes downtime from uptime without colours and without Unicode', () => {
     const lines = drawFrame(after(at(120, 40), drill.running), {theme: 'mono', glyphs: 'ascii'}).lines;
     expect(lines.find((line) => line.startsWith(' slurm '))).toMatch(/#+\.+ +x down/);
     expect(lines.join('')).not.toMatch(/[^\x20-\x7e]/);
   });
 
-  it('marks where it ended when it was ended before its time, and tells of no present any more', () => {
+  it('marks where an aborted drill stopped, and no longer shows a current state', () => {
     const [begun = [], last] = [drill.running.slice(0, 10), drill.ended.at(-1)];
     const failed = last?.type === 'run-event' && last.event.type === 'run-finished' ? last : undefined;
     if (failed?.event.type !== 'run-finished') throw new Error('the last event is its end');
@@ -64,7 +64,7 @@ describe('a drill on the screen', () => {
     expect(text).toContain('원상 복구 후');
   });
 
-  it('follows the newest drill of this machine for `:drill`, and says so where there was none', () => {
+  it('follows the newest drill of this host for `:drill`, and says so if there is none', () => {
     const summary = {actor: 'root@c1', counts: null, reason: null, tookMs: null} as const;
     const runs = [
       {...summary, runId: 'a1', title: 'drill D01, planned move, on server1', startedAt: 1, state: 'done'} as const,

@@ -28,7 +28,7 @@ describe('while no controller can be reached', () => {
     expect(shown(gone, 'sites')).toMatch(/north .*no owner/);
   });
 
-  it('the page of Slurm does not say that nobody is in control', () => {
+  it('the page of Slurm does not claim that no slurmctld is active', () => {
     expect(shown(allSilent, 'service-4')).toMatch(/heartbeat\) +unknown/);
     const stopped = threeHosts.map((host) => [`slurm@${host}`, {facts: {slurmctld: 'inactive'}}]);
     expect(shown(buildJudgement({cells: Object.fromEntries(stopped)}), 'service-4')).toMatch(/heartbeat\) +none/);

@@ -181,7 +181,7 @@ describe('Gluster', () => {
     expect(drawn('a cluster of Redis and an ill Gluster', 'glusterfs', [120, 80])).toMatch(/▲ disconnected/);
   });
 
-  it('calls no brick online whose controller is silent, whatever the volume said last', () => {
+  it('does not show a brick as online if its controller is unresponsive, whatever the volume last reported', () => {
     const page = drawn('a controller silent', 'glusterfs', [120, 80]);
     expect(page).toMatch(/server2 +✔ online/);
     expect(page).toMatch(/server3 +(\? no response|▲ offline)/);
@@ -272,7 +272,7 @@ describe('a controller that does not answer', () => {
 });
 
 describe('an answer that is old', () => {
-  it('says so beside its word, in the overview and over its column', () => {
+  it('is marked beside its label, in the overview and above its column', () => {
     const shown = sceneNamed('healthy');
     const late: ConsoleEvent = {type: 'tick', at: shown.judgement.at + 45_000, zoneOffsetMinutes: 0};
     const at = (screen: string): string =>

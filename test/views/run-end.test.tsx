@@ -51,7 +51,7 @@ const press = (state: ConsoleState, text: string): ConsoleState => {
 };
 
 describe('a run that failed', () => {
-  it('tells at once what failed and what is true now', () => {
+  it('first shows what failed, and the current state', () => {
     const shown = textOf(small([...begun, ended({account})]));
     expect(shown).toMatch(/server2: write galera.cnf part 1\n +exit 1: mkdir/);
     expect(shown).toMatch(/server2 does not respond, so its state is unknown/);
@@ -68,7 +68,7 @@ describe('a run that failed', () => {
     expect(topLayer(after(top, [command('open', ['bad:step-1'])]))).toMatchObject({kind: 'step', step: 'step-1'});
   });
 
-  it('tells why it did not begin', () => {
+  it('shows why it did not start', () => {
     const stop = {code: 'locked', what: 'the cluster is locked by kim@c2', hint: 'wait for its end'};
     expect(textOf(small([...begun.slice(0, 3), ended({stop})]))).toMatch(/locked by kim@c2\n +do: wait for its end/);
   });

@@ -110,7 +110,7 @@ describe('the first lines answer', () => {
     }
   });
 
-  it('says lost with its age and the last word, never ok, for what cannot be read', () => {
+  it('shows an unreadable cell as lost with its age and last label, never as ok', () => {
     const hosts = clusters.three;
     const silent = after(stateOf(120, 40, hosts, 'troubled', 'en'), [
       {type: 'tick', at: Date.UTC(2026, 10, 23, 3, 4, 31), zoneOffsetMinutes: 0},
@@ -151,7 +151,7 @@ describe('without colour and without UTF-8', () => {
     expect(lines.filter((line) => /[^\x20-\x7e]/.test(line))).toEqual([]);
   });
 
-  it('tells every level by a sign of its own beside the colour', () => {
+  it('gives every level its own symbol as well as a colour', () => {
     const {lines} = drawFrame(stateOf(80, 24, clusters.three, 'troubled', 'en'), {glyphs: 'ascii', theme: 'mono'});
     expect(lines.join('\n')).toMatch(/x critical/);
     expect(lines.join('\n')).toMatch(/! stale/);

@@ -3,7 +3,7 @@
 import {describe, expect, it} from 'vitest';
 import {uiTexts} from '../../src/base/text/console.ts';
 
-describe('the words of the console', () => {
+describe('the texts of the console', () => {
   it.each(Object.entries(uiTexts))('are there in both languages: %s', (_id, text) => {
     expect(text.en.trim()).not.toBe('');
     expect(text.ko.trim()).not.toBe('');

@@ -162,8 +162,9 @@ class FirstContact {
 
   #hostsRejecting(hosts: readonly HostName[], password: Secret, known: SessionPresets): Promise<readonly HpchaError[]> {
     const login = {hosts, password};
-    const ask = async (session: Session): Promise<readonly HpchaError[]> => stillRefusing(hosts, loginProbe(session));
-    return withSession(this.#io, this.#options, ask, {...known, login});
+    const tryLogins = async (session: Session): Promise<readonly HpchaError[]> =>
+      stillRefusing(hosts, loginProbe(session));
+    return withSession(this.#io, this.#options, tryLogins, {...known, login});
   }
 
   async #key(hosts: readonly HostName[], {loaded}: SessionPresets): Promise<OwnKey> {

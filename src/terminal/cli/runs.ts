@@ -91,10 +91,10 @@ export async function runRunsCancel(io: CliIo, options: CommandOptions, given: s
     throw new HpchaError({code: 'refused', where: 'runs', what, hint: `hpcha-tui runs show ${meta.runId}`});
   }
   await requestCancel(state, meta.runId, actorText(currentActor(io.env)));
-  const asked = t('run {run} will stop after its current steps; follow it with: {command}', {
+  const message = t('run {run} will stop after its current steps; follow it with: {command}', {
     run: meta.runId,
     command: `hpcha-tui runs attach ${meta.runId}`,
   });
-  io.stdout(`${translate(asked, languageOf(options, io.env))}\n`);
+  io.stdout(`${translate(message, languageOf(options, io.env))}\n`);
   return 0;
 }

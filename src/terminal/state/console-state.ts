@@ -50,7 +50,7 @@ export type ConsoleState = {
   /** The commands and raw output of the probe whose details are open. */
   readonly recalled: {readonly about: ReadingRef; readonly exchanges: readonly CommandExchange[]} | null;
   /** The last known label of each cell, by `service@host`. It is shown dimmed while the probe fails. */
-  readonly lastWords: Readonly<Record<string, Message>>;
+  readonly lastLabels: Readonly<Record<string, Message>>;
   readonly mode: Mode;
   /** When `y` was last pressed in any dialog, or null. */
   readonly yesAt: Instant | null;
@@ -123,7 +123,7 @@ export function initialState(given: InitialState): ConsoleState {
     calm: null,
     series: noSeries,
     recalled: null,
-    lastWords: {},
+    lastLabels: {},
     mode:
       given.mode === 'operate'
         ? {kind: 'operate', lastKeyAt: given.now}

@@ -120,7 +120,7 @@ function applyJudgement(
     judgement,
     snapshot: snapshot ?? null,
     calm: nextCalmSnapshot(state, judgement, snapshot ?? null),
-    lastWords: rememberCells(state.lastWords, judgement),
+    lastLabels: rememberCells(state.lastLabels, judgement),
     series: recordSeries(state.series, judgement),
     incidents: mergeIncidents(state.incidents, judgement.incidents ?? []),
   };

@@ -11,7 +11,7 @@ const clusterStateKeys = [
   'snapshot',
   'calm',
   'series',
-  'lastWords',
+  'lastLabels',
   'feed',
   'incidents',
   'runs',
@@ -23,8 +23,8 @@ const clusterStateKeys = [
 export type ReplayWorld = Pick<ConsoleState, (typeof clusterStateKeys)[number]>;
 
 export function worldOf(state: ConsoleState): ReplayWorld {
-  const {judgement, snapshot, calm, series, lastWords, feed, incidents, runs, unheard, now, zoneOffsetMinutes} = state;
-  return {judgement, snapshot, calm, series, lastWords, feed, incidents, runs, unheard, now, zoneOffsetMinutes};
+  const {judgement, snapshot, calm, series, lastLabels, feed, incidents, runs, unheard, now, zoneOffsetMinutes} = state;
+  return {judgement, snapshot, calm, series, lastLabels, feed, incidents, runs, unheard, now, zoneOffsetMinutes};
 }
 
 /**

@@ -127,7 +127,7 @@ function stateCell<P extends PerHostProbe>(
   width: number,
 ): Row {
   const seen = state.judgement?.services[service].controllers[host];
-  return cellSpans(seen, {now: state.now, style, width, lastWord: state.lastWords[cellKey(service, host)]});
+  return cellSpans(seen, {now: state.now, style, width, lastLabel: state.lastLabels[cellKey(service, host)]});
 }
 
 function readingAt<P extends PerHostProbe>(

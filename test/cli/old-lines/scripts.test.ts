@@ -49,7 +49,7 @@ it('are the ones that people call, and known to the program', async () => {
   expect(known).toEqual(expect.arrayContaining(scripts.map((script) => basename(script))));
 });
 
-it.each(scripts)('%s hands its words on as they are, and the exit code back', async (script) => {
+it.each(scripts)('%s passes its arguments on unchanged, and returns the exit code', async (script) => {
   expect(await call(script, ['--reason', 'two  words', ''])).toBe(`7: ${basename(script)}\n--reason\ntwo  words\n\n`);
 });
 

@@ -57,7 +57,7 @@ export async function withSession<T>(
       io.stderr(`${translate(t('checked {done} of {total} nodes', {done, total}), languageOf(options, io.env))}\n`);
   };
   const plan = async (request: ActionRequest) => {
-    const [asked, locks] = await Promise.all([
+    const [planned, locks] = await Promise.all([
       probeAndPlanWithSnapshot(
         request,
         {
@@ -71,7 +71,7 @@ export async function withSession<T>(
       ),
       readLocks(controllers, io.signal),
     ]);
-    return {...asked, holders: lockHolders(locks)};
+    return {...planned, holders: lockHolders(locks)};
   };
   try {
     return await use({
