@@ -111,13 +111,13 @@ function serviceLine(state: ConsoleState, style: Style, service: ServiceId, host
   return {
     key: readingItem(service, host, 'summary'),
     row: (width, here) => {
-      const lastLabel = state.lastWords[cellKey(service, host)];
+      const lastLabel = state.lastLabels[cellKey(service, host)];
       const wide = Math.min(30, Math.floor(width * 0.4));
       const facts: Row = factSpans(service, state.judgement?.services[service], host, style, width - 11 - wide);
       const age = seen === undefined ? null : displayedAge(seen, state.now);
       return [
         cell(service, 11, style, here ? 'strong' : 'plain'),
-        ...cellSpans(seen, {now: state.now, style, width: wide, lastWord: lastLabel}),
+        ...cellSpans(seen, {now: state.now, style, width: wide, lastLabel}),
         ...(age === null || seen?.reading === 'lost' ? facts : [span(age, 'dim'), span('  '), ...facts]),
       ];
     },
