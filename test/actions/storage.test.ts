@@ -147,7 +147,7 @@ describe('heal-gluster', () => {
       'wait until the bricks are online',
       'install the hpcha-tui executable',
       'heal pending entries',
-      'delete the file /usr/local/lib/hpcha/hpcha-tui-for-repair',
+      'delete the temporary executable',
       'confirm that nothing is left to heal',
     ]);
     expect(plan.steps.at(-1)?.after).toMatchObject([{name: 'gluster-heal-zero'}]);

@@ -68,7 +68,7 @@ export function withRepairExecutable(
     ...steps(temporaryExecutable),
     step({
       ...where,
-      title: t('delete the file {path}', {path: temporaryExecutable}),
+      title: t('delete the temporary executable'),
       ...runAlways(['rm', '-f', temporaryExecutable]),
     }),
   ];

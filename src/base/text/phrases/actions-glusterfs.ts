@@ -31,6 +31,7 @@ export const actionsGlusterfsPhrases = definePhrases(() => ({
   'compare the bricks and restore missing files': '브릭 비교와 누락된 파일 복원',
   'wait until the bricks are online': '브릭이 온라인이 될 때까지 대기',
   'heal pending entries': '대기 중인 항목 치유',
+  'delete the temporary executable': '임시 실행 파일 삭제',
   'rebuild the brick of {host} from the other bricks': '다른 브릭에서 {host}의 브릭 재구성',
   'take the brick offline': '브릭을 오프라인으로 전환',
   'bring the brick online': '브릭을 온라인으로 전환',
