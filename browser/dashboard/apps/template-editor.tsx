@@ -219,7 +219,7 @@ function FieldRow({row: {key, name, field}, faultAt, remove}: FieldRowProps): Re
           <TextInput key={bound} {...part(bound, field?.[bound])} type="number" step="any" w={90} />
         ))}
       {type === 'choice' && <TextInput {...part('choices', field?.choices?.join(', '))} required />}
-      <Button variant="default" mt="1.55rem" onClick={remove}>
+      <Button variant="default" mt="1.35rem" onClick={remove}>
         {say('template.delete')}
       </Button>
     </Group>

@@ -5,14 +5,15 @@ import {formatCount} from '../../../src/base/core/quantity.ts';
 import {type Job, type JobPage, type JobPhase, listJobs} from '../../shared/api/jobs.ts';
 import {useOnJobEvent} from '../../shared/jobs/job-list.tsx';
 import {JobStatus} from '../../shared/jobs/job-state.tsx';
-import {jobTime, momentText} from '../../shared/jobs/job-table.tsx';
+import {momentText} from '../../shared/jobs/job-table.tsx';
+import {timeText} from '../../shared/jobs/job-words.ts';
 import {type Column, DataTable} from '../../shared/kit/data-table.tsx';
 import {Note} from '../../shared/kit/failure-note.tsx';
 import {EmptyState, Panel} from '../../shared/kit/panel.tsx';
 import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import {type Resource, useResource} from '../../shared/resource/use-resource.ts';
 import {Link} from '../../shared/route/router.tsx';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useSay, useWords} from '../../shared/words/use-words.tsx';
 import style from './my-overview.module.css';
 
 const jobsPerPhase = 5;
@@ -59,19 +60,17 @@ export function ActiveJobs(): ReactNode {
 
 function Jobs({jobs}: {readonly jobs: readonly Job[]}): ReactNode {
   const say = useSay();
+  const {language} = useWords();
   if (jobs.length === 0) return <EmptyState>{say('mine.no-jobs')}</EmptyState>;
   const timeOf = (job: Job): string => {
-    if (job.phase !== 'waiting') return jobTime(job, (elapsed, limit) => say('job.time-of', {elapsed, limit}));
+    if (job.phase !== 'waiting') return timeText(job, say, language);
     return job.startedAt === null ? say('mine.no-start') : say('apps.expected', {time: momentText(job.startedAt)});
   };
   const columns: readonly Column<Job>[] = [
     {
       title: say('job.id'),
-      cell: ({id}) => (
-        <Link to={`jobs/${encodeURIComponent(id)}`} className={style['long']}>
-          {id}
-        </Link>
-      ),
+      nowrap: true,
+      cell: ({id}) => <Link to={`jobs/${encodeURIComponent(id)}`}>{id}</Link>,
     },
     {title: say('job.name'), cell: ({name}) => <span className={style['long']}>{name}</span>},
     {title: say('job.state'), cell: (job) => <JobStatus job={job} />},

@@ -1,13 +1,12 @@
 // Shows a job's attributes as label and value pairs, omitting unknown ones.
 
 import type {ReactNode} from 'react';
-import {formatSeconds} from '../../../src/base/core/quantity.ts';
 import type {Job} from '../api/jobs.ts';
 import type {TextId} from '../words/catalogue.ts';
 import {useSay, useWords} from '../words/use-words.tsx';
 import style from './job-facts.module.css';
-import {jobTime, momentText} from './job-table.tsx';
-import {exitCodeText, reasonText, resultOf} from './job-words.ts';
+import {momentText} from './job-table.tsx';
+import {durationText, exitCodeText, reasonText, resultOf, timeText} from './job-words.ts';
 
 export function JobFacts({job}: {readonly job: Job}): ReactNode {
   const say = useSay();
@@ -23,8 +22,8 @@ export function JobFacts({job}: {readonly job: Job}): ReactNode {
     ['job.memory', job.memory],
     ['job.gpus', job.gpus || null],
     job.phase === 'waiting'
-      ? ['job.time-limit', job.timeLimitSeconds === null ? null : formatSeconds(job.timeLimitSeconds * 1000)]
-      : ['job.time', jobTime(job, (elapsed, limit) => say('job.time-of', {elapsed, limit}))],
+      ? ['job.time-limit', job.timeLimitSeconds === null ? null : durationText(job.timeLimitSeconds, language)]
+      : ['job.time', timeText(job, say, language)],
     ['job.reason', reasonText(job, say, language)],
     ['job.submitted', job.submittedAt === null ? null : momentText(job.submittedAt)],
     [

@@ -1,12 +1,12 @@
 // Says why a job failed, and what to change.
 
 import type {ReactNode} from 'react';
-import {formatCount, formatSeconds} from '../../../src/base/core/quantity.ts';
+import {formatCount} from '../../../src/base/core/quantity.ts';
 import {failureCause, isFailure} from '../../../src/base/core/slurm/failure-cause.ts';
 import type {ArrayOutcome, Job} from '../api/jobs.ts';
 import {Note} from '../kit/failure-note.tsx';
-import {useSay} from '../words/use-words.tsx';
-import {requestText, resultOf} from './job-words.ts';
+import {useSay, useWords} from '../words/use-words.tsx';
+import {durationText, requestText, resultOf} from './job-words.ts';
 
 export function countTasks(outcomes: readonly ArrayOutcome[]): number {
   return outcomes.reduce((sum, {count}) => sum + count, 0);
@@ -18,6 +18,7 @@ export function failedTaskCount({array}: Job): number {
 
 export function JobFailure({job}: {readonly job: Job}): ReactNode {
   const say = useSay();
+  const {language} = useWords();
   if (job.array !== null && failedTaskCount(job) > 0) {
     const counts = {count: formatCount(failedTaskCount(job)), total: formatCount(countTasks(job.array.outcomes))};
     return <Note level="critical">{say('array.failed', counts)}</Note>;
@@ -29,7 +30,7 @@ export function JobFailure({job}: {readonly job: Job}): ReactNode {
     <Note level="critical">
       {say(`cause.${cause}`, {
         memory: job.memory ?? '–',
-        limit: job.timeLimitSeconds === null ? '–' : formatSeconds(job.timeLimitSeconds * 1000),
+        limit: job.timeLimitSeconds === null ? '–' : durationText(job.timeLimitSeconds, language),
         nodes: job.nodeList ?? '–',
         request: requestText(job, say),
         path: [...new Set([job.stdout, job.stderr])].filter((path) => path !== null).join(', '),

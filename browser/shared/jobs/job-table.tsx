@@ -1,14 +1,14 @@
 // Shows jobs as a table, or as cards on a phone.
 
 import type {ReactNode} from 'react';
-import {formatMoment, formatSeconds} from '../../../src/base/core/quantity.ts';
+import {formatMoment} from '../../../src/base/core/quantity.ts';
 import type {Job} from '../api/jobs.ts';
 import {localOffset} from '../events/local-time.ts';
 import {type Column, DataTable} from '../kit/data-table.tsx';
 import {Link} from '../route/router.tsx';
-import {useSay} from '../words/use-words.tsx';
+import {useSay, useWords} from '../words/use-words.tsx';
 import {JobStatus} from './job-state.tsx';
-import style from './job-table.module.css';
+import {timeText} from './job-words.ts';
 
 type JobTableProps = {
   readonly jobs: readonly Job[];
@@ -18,15 +18,12 @@ type JobTableProps = {
 
 export function JobTable({jobs, withUser, actions}: JobTableProps): ReactNode {
   const say = useSay();
+  const {language} = useWords();
   const columns: readonly Column<Job>[] = [
     {
       title: say('job.id'),
       nowrap: true,
-      cell: ({id}) => (
-        <Link to={`jobs/${encodeURIComponent(id)}`} className={style['long']}>
-          {id}
-        </Link>
-      ),
+      cell: ({id}) => <Link to={`jobs/${encodeURIComponent(id)}`}>{id}</Link>,
     },
     {title: say('job.name'), cell: ({name}) => name},
     ...(withUser === true ? [{title: say('job.user'), cell: ({user}: Job) => user}] : []),
@@ -36,20 +33,12 @@ export function JobTable({jobs, withUser, actions}: JobTableProps): ReactNode {
     {
       title: say('job.time'),
       nowrap: true,
-      cell: (job) => jobTime(job, (elapsed, limit) => say('job.time-of', {elapsed, limit})),
+      cell: (job) => timeText(job, say, language),
     },
     {title: say('job.submitted'), nowrap: true, cell: ({submittedAt}) => momentText(submittedAt)},
     ...(actions === undefined ? [] : [{title: say('actions.title'), buttons: true, cell: actions}]),
   ];
   return <DataTable columns={columns} rows={jobs} keyOf={({id}) => id} />;
-}
-
-/** Slurm counts whole seconds, and reports 0 for a pending job. */
-export function jobTime(job: Job, of: (elapsed: string, limit: string) => string): string {
-  if (job.elapsedSeconds === null || job.phase === 'waiting') return '–';
-  const elapsed = formatSeconds(job.elapsedSeconds * 1000);
-  if (job.phase !== 'running' || job.timeLimitSeconds === null) return elapsed;
-  return of(elapsed, formatSeconds(job.timeLimitSeconds * 1000));
 }
 
 export function momentText(at: number | null): string {

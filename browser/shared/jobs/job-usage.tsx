@@ -2,12 +2,14 @@
 
 import {Progress, SimpleGrid} from '@mantine/core';
 import type {ReactNode} from 'react';
-import {formatBytes, formatSeconds} from '../../../src/base/core/quantity.ts';
+import type {Language} from '../../../src/base/core/message.ts';
+import {formatBytes} from '../../../src/base/core/quantity.ts';
 import {getJobUsage, type Job, type JobUsage} from '../api/jobs.ts';
 import {Panel} from '../kit/panel.tsx';
 import {ResourceView} from '../kit/resource-view.tsx';
 import {useResource} from '../resource/use-resource.ts';
-import {type Say, useSay} from '../words/use-words.tsx';
+import {type Say, useSay, useWords} from '../words/use-words.tsx';
+import {durationText} from './job-words.ts';
 
 type Bar = {
   readonly title: string;
@@ -17,12 +19,12 @@ type Bar = {
   readonly format: (amount: number) => string;
 };
 
-function barsOf(job: Job, usage: JobUsage, say: Say): readonly Bar[] {
+function barsOf(job: Job, usage: JobUsage, say: Say, language: Language): readonly Bar[] {
   const {cpuSeconds, memoryBytes, requestedMemoryBytes, gpuPercent} = usage;
   const count = (amount: number): string => String(Math.round(amount * 100) / 100);
   const busyCpus = cpuSeconds === null || !job.elapsedSeconds ? null : cpuSeconds / job.elapsedSeconds;
   const busyGpus = gpuPercent === null ? null : gpuPercent / 100;
-  const time = (seconds: number): string => formatSeconds(seconds * 1000);
+  const time = (seconds: number): string => durationText(seconds, language);
   return [
     {title: say('job.cpus'), used: busyCpus, requested: job.cpus, text: 'used.average', format: count},
     {
@@ -39,6 +41,7 @@ function barsOf(job: Job, usage: JobUsage, say: Say): readonly Bar[] {
 
 export function JobUsagePanel({job}: {readonly job: Job}): ReactNode {
   const say = useSay();
+  const {language} = useWords();
   const resource = useResource(getJobUsage(job.id), job.phase === 'running' ? 30 : undefined);
   return (
     <Panel title={say('used.title')}>
@@ -46,7 +49,7 @@ export function JobUsagePanel({job}: {readonly job: Job}): ReactNode {
         {(usage) => (
           <>
             <SimpleGrid cols={{base: 1, sm: 2}} spacing="lg" verticalSpacing="sm" mb="sm">
-              {barsOf(job, usage, say).map((bar) => (
+              {barsOf(job, usage, say, language).map((bar) => (
                 <UsageBar key={bar.title} {...bar} />
               ))}
             </SimpleGrid>

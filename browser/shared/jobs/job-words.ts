@@ -1,10 +1,25 @@
-// Puts a job's request, its pending reason and its result into words.
+// Puts a job's times, its request, its pending reason and its result into words.
 
 import type {Language} from '../../../src/base/core/message.ts';
+import {formatSeconds} from '../../../src/base/core/quantity.ts';
 import {failureCause} from '../../../src/base/core/slurm/failure-cause.ts';
 import {waitingReason} from '../../../src/base/text/job-reasons.ts';
 import type {Job} from '../api/jobs.ts';
+import {inLocalUnits} from '../words/local-units.ts';
 import type {Say} from '../words/use-words.tsx';
+
+/** Slurm counts whole seconds. */
+export function durationText(seconds: number, language: Language): string {
+  return inLocalUnits(formatSeconds(seconds * 1000), language);
+}
+
+/** The elapsed time, and the limit while the job runs. */
+export function timeText({phase, elapsedSeconds, timeLimitSeconds}: Job, say: Say, language: Language): string {
+  if (elapsedSeconds === null || phase === 'waiting') return '–';
+  const elapsed = durationText(elapsedSeconds, language);
+  if (phase !== 'running' || timeLimitSeconds === null) return elapsed;
+  return say('job.time-of', {elapsed, limit: durationText(timeLimitSeconds, language)});
+}
 
 export function requestText({cpus, memory, gpus}: Job, say: Say): string {
   return [
@@ -31,6 +46,7 @@ type Result = Pick<Job, 'state' | 'exitCode' | 'signal'> & {readonly hasRun: boo
 export function exitText(result: Result, say: Say): string | null {
   const cause = failureCause(result);
   if (cause === 'output' || cause === 'rejected') return say(`result.${cause}`);
+  if (cause === 'memory') return null;
   if (result.signal !== null) return say('result.signal', {signal: result.signal});
   return result.exitCode ? say('result.exit', {code: result.exitCode}) : null;
 }

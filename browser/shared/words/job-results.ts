@@ -86,7 +86,7 @@ export const jobResultTexts = {
   'used.title': {en: 'Used and requested', ko: '사용량과 요청량'},
   'used.of': {en: '{used} of {requested}', ko: '{requested} 중 {used}'},
   'used.average': {en: '{used} of {requested} on average', ko: '{requested}개 중 평균 {used}개'},
-  'used.peak': {en: 'at most {used} of {requested}', ko: '{requested} 중 최대 {used}'},
+  'used.peak': {en: '{used} of {requested} at its peak', ko: '{requested} 중 최대 {used}'},
   'used.unmeasured': {en: 'not measured', ko: '측정값 없음'},
   'used.note': {
     en: 'Slurm takes a sample every 30 seconds by default, so it can miss a short job or a brief peak.',

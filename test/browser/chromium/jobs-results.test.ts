@@ -154,6 +154,14 @@ describe.runIf(canBrowse)('the pages of jobs', () => {
     await ahead.getByText('2').waitFor({timeout: 15_000});
   });
 
+  it('give durations in Korean', async () => {
+    const {page} = await at.visit('mina', '/jobs/47', {language: 'ko'});
+    await page
+      .getByText(/^2시간 00분 중 \d+분/)
+      .first()
+      .waitFor();
+  });
+
   it('name the time zone of the usage report', async () => {
     await (await visit('/usage')).getByText(/ to .* \(UTC[+-]\d\d:\d\d\)/).waitFor();
   });
