@@ -102,7 +102,7 @@ it('names a full volume in Korean, and keeps both the file and the unsaved text'
   const reserve = (value: string) => on('server1', `gluster volume set ${volume} storage.reserve ${value}`);
   const before = await on('server1', `gluster volume get ${volume} storage.reserve | awk 'NR == 3 {print $2}'`);
   const canWrite = async () => (await asMina('mkdir probe && rmdir probe && echo yes || true')) === 'yes';
-  await reserve('99.99');
+  await reserve('99');
   try {
     await expect.poll(canWrite, soon).toBe(false);
     await press(page, '저장');
@@ -145,8 +145,8 @@ it('shows the owner of a job in its plan, refuses a plan for an unknown job, and
   expect((await plan(job)).field('plan', 'evidence', 'rows')).toEqual([[job, 'root', 'held', 'PENDING']]);
   expect((await plan('66000000')).field('error', 'what')).toContain('finished or unknown');
   const since = Date.now();
-  await on('server1', 'scontrol update NodeName=node001 State=DRAIN Reason=test');
-  onTestFinished(async () => void (await on('server1', 'scontrol update NodeName=node001 State=RESUME')));
+  await on('server3', 'systemctl stop hpcha-web@admin');
+  onTestFinished(async () => void (await on('server3', 'systemctl start hpcha-web@admin')));
   const newest = async () =>
     (await admin.visitor.expect(200, 'GET', '/api/monitoring/alerts')).field('alerts', 0, 'at');
   await expect.poll(async () => Number((await newest()) ?? 0), soon).toBeGreaterThan(since);

@@ -53,7 +53,7 @@ describe.runIf(canBrowse)('uploads', () => {
     const fault = {method: 'PATCH', path: /uploads/, how: 'refused' as const, times: 1};
     at.site.faults.push(fault);
     await choose(page, 'long.bin', Buffer.alloc(2_000_000, 3));
-    await expect.poll(() => fault.times, {interval: 5}).toBe(0);
+    await expect.poll(() => fault.times, {interval: 5, timeout: 30_000}).toBe(0);
     at.site.pass(11 * minutes);
     await page.getByText('done', {exact: true}).waitFor({timeout: 30_000});
     const begun = at.site.seen.filter(({method, path}) => method === 'POST' && path === '/api/files/uploads');

@@ -14,7 +14,7 @@ const report = {
 /** The test site's Slurm runs no apps, so the list of sessions is replaced. */
 async function showSessions(page: Page, origin: string): Promise<void> {
   const job = {id: '7', name: 'shell', user: 'mina', state: 'RUNNING', phase: 'running', timeLimitSeconds: 3600};
-  const common = {app: 'shell', serve: 'terminal', values: {}, log: 'home/mina/session.log', port: 8443};
+  const common = {app: 'shell', serve: 'terminal', values: {}, log: 'home/mina/session.log', open: null};
   const json = [
     {...common, id: '1', title: 'Limited', state: 'running', job},
     {...common, id: '2', title: 'Unlimited', state: 'running', job: {...job, timeLimitSeconds: null}},
