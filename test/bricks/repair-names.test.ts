@@ -4,11 +4,11 @@ import * as fs from 'node:fs';
 import {dirname} from 'node:path';
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {automaticWinner, losersOf, type NameVersion} from '../../../../src/controller/bricks/choose-version.ts';
-import {mountedVolume} from '../../../../src/controller/bricks/mounted-volume.ts';
-import {removeNamelessHandle} from '../../../../src/controller/bricks/nameless-handles.ts';
-import {type Repair, repairDirectories, settleName} from '../../../../src/controller/bricks/repair-names.ts';
-import {pathIn} from '../../../../src/controller/bricks/walk.ts';
+import {automaticWinner, losersOf, type NameVersion} from '../../src/controller/bricks/choose-version.ts';
+import {mountedVolume} from '../../src/controller/bricks/mounted-volume.ts';
+import {removeNamelessHandle} from '../../src/controller/bricks/nameless-handles.ts';
+import {type Repair, repairDirectories, settleName} from '../../src/controller/bricks/repair-names.ts';
+import {pathIn} from '../../src/controller/bricks/walk.ts';
 import {brick, threeBricks} from './bricks.ts';
 
 /** The last byte makes it invalid as UTF-8. */

@@ -4,10 +4,10 @@ import {existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync} from 'node:fs
 import {tmpdir} from 'node:os';
 import {dirname, join} from 'node:path';
 import {onTestFinished} from 'vitest';
-import type {Attributes} from '../../../../src/controller/bricks/attributes.ts';
-import type {Pending} from '../../../../src/controller/bricks/decide.ts';
-import type {Brick} from '../../../../src/controller/bricks/replica-set.ts';
-import type {Copy} from '../../../../src/controller/bricks/walk.ts';
+import type {Attributes} from '../../src/controller/bricks/attributes.ts';
+import type {Pending} from '../../src/controller/bricks/decide.ts';
+import type {Brick} from '../../src/controller/bricks/replica-set.ts';
+import type {Copy} from '../../src/controller/bricks/walk.ts';
 
 export function brick(id: string, isArbiter = false): Brick {
   return {id, host: id, path: '/brick', isArbiter, volfile: ''};

@@ -3,7 +3,7 @@
 import {utimesSync} from 'node:fs';
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {type Comparison, compareCopies} from '../../../../src/controller/bricks/compare-copies.ts';
+import {type Comparison, compareCopies} from '../../src/controller/bricks/compare-copies.ts';
 import {gfidOf, threeBricks} from './bricks.ts';
 
 type Bricks = ReturnType<typeof threeBricks>;

@@ -3,10 +3,10 @@
 import {readdirSync} from 'node:fs';
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {parseDump} from '../../../../src/controller/bricks/attributes.ts';
-import {holdBrick} from '../../../../src/controller/bricks/hold-brick.ts';
-import {markSuspects} from '../../../../src/controller/bricks/mark-suspects.ts';
-import {parseReplicaSets, setOf} from '../../../../src/controller/bricks/replica-set.ts';
+import {parseDump} from '../../src/controller/bricks/attributes.ts';
+import {holdBrick} from '../../src/controller/bricks/hold-brick.ts';
+import {markSuspects} from '../../src/controller/bricks/mark-suspects.ts';
+import {parseReplicaSets, setOf} from '../../src/controller/bricks/replica-set.ts';
 import {brick, gfidOf, threeBricks} from './bricks.ts';
 
 describe('marking', () => {
