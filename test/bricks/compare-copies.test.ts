@@ -15,12 +15,17 @@ async function compare(bricks: Bricks, given: Partial<Comparison> = {}, whileWai
     lookUp: async (path) => bricks.write(path, '', '', ''),
     sync: async (path) => void calls.push(`sync ${path}`),
     keep: async ({brick}, path) => void calls.push(`keep ${brick.id} ${path}`),
+    dropCaches: nothing,
     exclusively: (work) => whileWaitingForLock().then(work),
   };
   const pace = {awaitWrites: nothing, rest: nothing};
   const {copies, attributes} = bricks;
-  const comparison = {copies, attributes, dataBricks: 3, flushedAt: undefined, volume, pace, ...given};
-  return {differences: await Array.fromAsync(compareCopies(comparison)), calls, accused: bricks.accusations('data')};
+  const comparison = {copies, attributes, dataBricks: 3, flushedAt: undefined, pace, ...given};
+  return {
+    differences: await Array.fromAsync(compareCopies({...comparison, volume: {...volume, ...given.volume}})),
+    calls,
+    accused: bricks.accusations('data'),
+  };
 }
 
 describe('the weekly comparison', () => {
@@ -125,4 +130,19 @@ describe('after all controllers lost power', () => {
       bricks.attributes.accuse(bricks.copies[1], 'a', new Map([[gfidOf('/file'), {data: 1, metadata: 0, entry: 0}]]));
     expect((await compare(bricks, {flushedAt: Date.now()}, accuseFirst)).accused).toEqual(['b>a /file']);
   });
+});
+
+it.each([
+  ['the weekly comparison, for the files that it repairs', undefined, ['/differs']],
+  ['a power failure, also for a file that all bricks have lost alike', 0, ['/differs', '/zeros']],
+])('the hosts drop their caches after %s', async (_title, flushedAt, expected) => {
+  const bricks = threeBricks();
+  bricks.write('/differs', 'a', '\0', 'a');
+  bricks.write('/zeros', '\0', '\0', '\0');
+  const dropped = new Set<string>();
+  await compare(bricks, {
+    flushedAt,
+    volume: {dropCaches: async (paths) => void paths.map((path) => dropped.add(path))},
+  });
+  expect([...dropped].sort()).toEqual(expected);
 });

@@ -15,7 +15,7 @@ export type Comparison = {
   /** Limits the files whose content is read. */
   readonly readsFile?: (entry: Entry) => boolean;
   readonly attributes: Attributes;
-  readonly volume: Pick<MountedVolume, 'lookUp' | 'sync' | 'keep' | 'exclusively'>;
+  readonly volume: Pick<MountedVolume, 'lookUp' | 'sync' | 'dropCaches' | 'keep' | 'exclusively'>;
   readonly pace: Pace;
 };
 
@@ -31,7 +31,7 @@ export async function* compareCopies(comparison: Comparison): AsyncGenerator<Dif
     return entry.versions.every(isFile) && mayDiffer && readsFile(entry);
   };
   for await (const batch of inBatches(walk(copies), isWanted)) {
-    const pathsOf = (entries: readonly Entry[]) => entries.map(({path}) => path);
+    const pathsOf = (entries: readonly {readonly path: string}[]) => entries.map(({path}) => path);
     yield* restoreNames(comparison, pathsOf(batch.filter(({versions}) => isIncomplete(versions))));
     // The mount logs EIO for these, which is how the repair service learns of them.
     for (const {path} of batch.filter(typesDiffer)) await comparison.volume.lookUp(path);
@@ -43,6 +43,8 @@ export async function* compareCopies(comparison: Comparison): AsyncGenerator<Dif
     for (const {path, versions} of batch)
       if (!sound.has(path) && versions.some(isFile)) await comparison.volume.sync(path);
     yield* compareFiles(comparison, files);
+    // The writer may still have data in its cache that all bricks have lost.
+    if (flushedAt !== undefined) await comparison.volume.dropCaches(pathsOf(files));
   }
 }
 
@@ -120,6 +122,7 @@ async function* compareFiles(comparison: Comparison, files: readonly Recorded[])
   if (verdicts.length === 0) return;
   const accused = await volume.exclusively(() => accuse(comparison, verdicts));
   for (const {path} of accused) await volume.sync(path);
+  await volume.dropCaches(accused.map(({path}) => path));
   yield* accused.map(({path}) => ({path, isRepaired: true}));
   // Copies that agreed at the first difference may differ further on.
   yield* compareFiles(comparison, accused);

@@ -16,6 +16,11 @@ export type MountedVolume = {
   lookUp(path: string): Promise<void>;
   /** fsync is a transaction, after which the bricks list a file with accusations in their indexes. */
   sync(path: string): Promise<void>;
+  /**
+   * A host keeps the pages of a file until another one changes its ctime, even if the bricks now have other content.
+   * Setting the access time does that, and overwrites nothing that a user may be changing.
+   */
+  dropCaches(paths: readonly string[]): Promise<void>;
   /** Copies a brick's version to the volume and syncs it. Returns where it is, which ends with `name`. */
   keep(copy: Copy, path: string, name?: string): Promise<string>;
   /** False also if one of them cannot be read. */
@@ -34,6 +39,7 @@ export function mountedVolume(volume: string, mount: string): MountedVolume {
   return {
     lookUp: (path) => unlessSplitBrain(lstat(pathIn(mount, path))),
     sync: (path) => unlessSplitBrain(sync(path)),
+    dropCaches: (paths) => dropCaches(paths.map((path) => pathIn(mount, path))),
     keep: (copy, path, name = path) => keep(`${mount}/.hpcha/kept`, copy, path, name),
     haveSameContent: async (one, other, path) =>
       !(await withPaths(['cmp', '-s', '--'], [pathIn(one.root, path), pathIn(other.root, path)])).failed,
@@ -55,6 +61,13 @@ async function unlessSplitBrain(attempt: Promise<unknown>): Promise<void> {
 function withPaths(argv: readonly string[], paths: readonly Buffer[], reject = false) {
   const input = Buffer.concat(paths.flatMap((path) => [path, Buffer.of(0)]));
   return runProcess(['xargs', '-0', ...argv], {input, reject});
+}
+
+/** A file that is deleted or in split-brain cannot be read from a cache either. */
+async function dropCaches(paths: readonly Buffer[]): Promise<void> {
+  if (paths.length === 0) return;
+  const {stderr} = await withPaths(['env', 'LC_ALL=C', 'touch', '-a', '-c', '-h', '--'], paths);
+  if (stderr.includes('not connected')) throw new Error(printable(stderr));
 }
 
 /** The place depends only on the version, so a repair that is tried again does not make a second copy. */
