@@ -2,7 +2,7 @@
 // again, and an unreachable slurmdbd.
 
 import type {Page} from 'playwright-core';
-import {afterAll, beforeAll, describe, expect, it} from 'vitest';
+import {afterAll, beforeAll, describe, expect, it, onTestFinished} from 'vitest';
 import {type TextId, textOf} from '../../browser/shared/words/catalogue.ts';
 import type {Params} from '../../src/base/core/message.ts';
 import {statusOf} from '../lab/support/cli.ts';
@@ -95,7 +95,8 @@ describe.each(['en', 'ko'] as const)('in %s', (language) => {
   });
 
   it('an unreachable slurmdbd is named, and a job that is submitted meanwhile is not lost', async () => {
-    const isRunning = async (host: string) => (await world.lab.ssh(host, 'systemctl is-active slurmdbd')).exitCode === 0;
+    const isRunning = async (host: string) =>
+      (await world.lab.ssh(host, 'systemctl is-active slurmdbd')).exitCode === 0;
     const running = await Promise.all(controllers.map(isRunning));
     const hosts = controllers.filter((_, index) => running[index]);
     let id: string;
@@ -116,6 +117,9 @@ describe.each(['en', 'ko'] as const)('in %s', (language) => {
 });
 
 it('the script and the output of a job from a shell are found after slurmctld has purged it', async () => {
+  // slurmdbd returns no script to a user without an association.
+  await on('server1', 'sacctmgr -i add user mina account=root');
+  onTestFinished(async () => void (await on('server1', 'sacctmgr -i delete user mina')));
   const script = String.raw`#!/bin/sh\n#SBATCH -o res-%%j.txt\necho converged\n`;
   const id = await on('server1', `cd ${home} && printf '${script}' | runuser -u mina -- sbatch --parsable --array=1-2`);
   const isPurged = async () => (await world.lab.ssh('server1', `squeue -h -t all -j ${id}`)).stdout === '';

@@ -52,10 +52,13 @@ export const appRefusals = {
   },
   'script-gone': {
     status: 404,
-    what: {en: 'Slurm no longer has the script of job {id}', ko: 'Slurm에 {id} 작업의 스크립트가 남아 있지 않습니다'},
+    what: {
+      en: 'Slurm did not return the script of job {id}',
+      ko: 'Slurm에서 {id} 작업의 스크립트를 가져오지 못했습니다',
+    },
     hint: {
-      en: 'Slurm keeps job scripts only if AccountingStoreFlags includes job_script',
-      ko: 'AccountingStoreFlags에 job_script가 있어야 스크립트가 보관됩니다',
+      en: 'for a finished job, AccountingStoreFlags must include job_script, and you must belong to a Slurm account',
+      ko: '종료된 작업은 AccountingStoreFlags에 job_script가 있고 사용자가 Slurm 어카운트에 속해 있어야 합니다',
     },
   },
   'session-unknown': {
