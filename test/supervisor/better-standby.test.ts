@@ -8,7 +8,7 @@ const named = (count: number) => Array.from({length: count}, (_, index) => `n${i
 const missing = (missed: readonly string[]) => async (addresses) => addresses.filter((each) => missed.includes(each));
 
 function comparison(nodes: readonly string[], here, standbys, unresponsive: readonly string[] = []) {
-  const nodeStates = async (which) => (which === 'all' ? nodes : unresponsive).map((node) => `${node} mix`).join('\n');
+  const nodeStates = async (which) => (which === 'all' ? nodes : unresponsive).map((node) => `${node}|mix`).join('\n');
   const list = Object.entries(standbys).map(([host, findUnreachable]) => ({host, findUnreachable}));
   return createStandbyComparison({nodeStates}, here, list);
 }
@@ -64,7 +64,7 @@ test('nodes that can have jobs are listed once, whatever their order and their n
   const nodes = fc.uniqueArray(fc.tuple(fc.ipV4(), states), {selector: ([address]) => address});
   const property = fc.property(nodes, (rows) => {
     const expected = rows.filter(([, state]) => inService.includes(state)).map(([address]) => address);
-    expect(nodesInService([...rows, ...rows].map((row) => row.join(' ')).join('\n'))).toEqual(expected);
+    expect(nodesInService([...rows, ...rows].map((row) => row.join('|')).join('\n'))).toEqual(expected);
   });
   fc.assert(property, {seed: 34});
 });

@@ -36,7 +36,7 @@ function sinfo(daemon: Slurmctld, args: readonly string[]): string {
   if (args.includes('--states=drain'))
     return [...daemon.drained].map(({name}) => `slurm|${name}|Duplicate jobid`).join('\n');
   const nodes = args.includes('--dead') ? [...daemon.unresponsive] : daemon.host.world.nodes;
-  return nodes.map((node) => `${node.address} ${daemon.drained.has(node) ? 'drain' : 'idle'}`).join('\n');
+  return nodes.map((node) => `${node.address}|${daemon.drained.has(node) ? 'drain' : 'idle'}`).join('\n');
 }
 
 const programs: Record<string, (host: Host, args: readonly string[]) => Output | undefined> = {

@@ -5,6 +5,7 @@
 // pings before that, which leaves time for a switchover. Every switchover increases the number of reachable nodes, so
 // slurmctld cannot move back and forth while the network stays the same.
 
+import {splitRows} from '../../../base/core/slurm/rows.ts';
 import type {Standby} from '../cluster-access.ts';
 import type {FindUnreachable} from '../slurmd-reach.ts';
 import type {Slurmctld} from './slurmctld.ts';
@@ -14,10 +15,11 @@ export type Successor = {readonly host: string; readonly reason: string};
 /** All nodes are contacted only if a sample of this size shows a difference between the controllers. */
 const sampleSize = 64;
 
-/** Takes lines of `ADDRESS STATE`. A node that is down, drained or powered down has no job to lose. */
+/** Takes lines of `ADDRESS|STATE`. A node that is down, drained or powered down has no job to lose. */
 export function nodesInService(sinfoOutput: string): readonly string[] {
-  const lines = sinfoOutput.matchAll(/^(\S+) (?:alloc|mix|comp|drng|idle)[*+$@-]?$/gm);
-  return [...new Set([...lines].flatMap(([, address]) => address ?? []))];
+  const rows = splitRows(sinfoOutput, ['address', 'state']);
+  const inService = rows.filter(({state}) => /^(alloc|mix|comp|drng|idle)[*+$@-]?$/.test(state));
+  return [...new Set(inService.map(({address}) => address))];
 }
 
 /** Neighbouring nodes tend to share a switch, so the sample spans the whole list. */

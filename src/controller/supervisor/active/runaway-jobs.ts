@@ -3,6 +3,7 @@
 // After an unplanned failover or a restore, slurmdbd can have a job that the state lacks, or can have missed the end of
 // one. Slurm calls them runaway jobs.
 
+import {splitRows} from '../../../base/core/slurm/rows.ts';
 import type {SupervisorSettings} from '../../../base/core/slurm-lease.ts';
 import {pause} from '../runtime.ts';
 import type {System} from '../system/system.ts';
@@ -22,10 +23,10 @@ export async function closeRunawayJobs(system: System, {bin, slurmConf}: Supervi
   const options = {env: {SLURM_CONF: slurmConf, SLURM_TIME_FORMAT: '%s'}, timeout: 120_000, reject: false};
   const query = ['--noheader', '--parsable2', 'show', 'runawayjobs', 'format=id,submit'];
   const {stdout, failed} = await system.run(`${bin}sacctmgr`, query, {...options, input: 'N\n'});
-  const jobs = [...stdout.matchAll(/^(\d+)\|(\d+)$/gm)].map(([, id, submitted]) => ({
-    id,
-    submittedAt: Number(submitted),
-  }));
+  // The output also has a note and a question.
+  const jobs = splitRows(stdout, ['id', 'submitted'])
+    .filter(({id, submitted}) => /^\d+$/.test(id) && /^\d+$/.test(submitted))
+    .map(({id, submitted}) => ({id, submittedAt: Number(submitted)}));
   if (failed || jobs.length === 0) return !failed;
   if (jobs.some(({submittedAt}) => system.wallClock() / 1000 - submittedAt > maxAgeSeconds)) {
     system.log('accounting has runaway jobs that are older than a week. To close them, run: sacctmgr show runawayjobs');

@@ -1,5 +1,6 @@
 // The slurmctld process, and the commands that the supervisor sends to it.
 
+import {settingIn} from '../../../base/core/slurm/settings.ts';
 import {parseRecords} from '../../../base/core/slurm/rows.ts';
 import type {SupervisorSettings} from '../../../base/core/slurm-lease.ts';
 import {HookChannel} from '../hook/hook-channel.ts';
@@ -111,7 +112,7 @@ export function startSlurmctld(
     },
     isListening: async () => (await system.run('ss', ['-Hltn', 'sport = :6817'])).stdout !== '',
     async nextJobId() {
-      const id = /^NEXT_JOB_ID\s*= (\d+)$/m.exec(await query('scontrol', 'show', 'config'))?.[1];
+      const id = settingIn(await query('scontrol', 'show', 'config'), 'NEXT_JOB_ID');
       if (id === undefined) throw new Error('scontrol show config printed no NEXT_JOB_ID');
       return Number(id);
     },
@@ -141,7 +142,7 @@ export function startSlurmctld(
     drainedNodes: () => query('sinfo', '--noheader', '--all', '--states=drain', '--format=%u|%N|%E'),
     reportedOnlyDuplicates: duplicates.reportedOnlyDuplicates,
     nodeStates: (which) =>
-      query('sinfo', '--noheader', '--all', '--Node', '--format=%o %t', ...(which === 'all' ? [] : ['--dead'])),
+      query('sinfo', '--noheader', '--all', '--Node', '--format=%o|%t', ...(which === 'all' ? [] : ['--dead'])),
     async partitionStates() {
       const output = await query('scontrol', '--all', '--oneliner', 'show', 'partition');
       return parseRecords(output, ['PartitionName', 'State'])
