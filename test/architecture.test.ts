@@ -544,11 +544,13 @@ describe('the layout', () => {
   });
 
   it('has no circle of imports', () => {
+    // The types of core describe each other, and the finding codes are the keys of the catalogue.
+    const counts = ({file, typeOnly, dynamic}: Import) => !dynamic && !(typeOnly && file.startsWith('base/core/'));
     const needs = new Map(
       sources(src).map((path) => [
         path,
         importsOf(path)
-          .filter(({typeOnly, dynamic}) => !typeOnly && !dynamic)
+          .filter(counts)
           .map(({target}) => resolve(path, '..', target)),
       ]),
     );

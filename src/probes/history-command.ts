@@ -8,5 +8,5 @@ import {defineCommand} from './read-kit.ts';
 export const historyCommand: ReadCommand = defineCommand(
   'cluster-history',
   ['grep', '-rhs', '--include=history-*.json', '^', realtimeStateDirectory],
-  {privileged: true, answers: [0, 1, 2], timeoutMs: 10_000},
+  {privileged: true, acceptedExitCodes: [0, 1, 2], timeoutMs: 10_000},
 );

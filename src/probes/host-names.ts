@@ -9,7 +9,7 @@ import type {HostReader} from '../engine/transport/host.ts';
 import {defineCommand} from './read-kit.ts';
 
 export function resolveCommand(name: string): ReadCommand {
-  return defineCommand('resolve-name', ['getent', 'ahostsv4', name], {answers: [0, 2], timeoutMs: 1500});
+  return defineCommand('resolve-name', ['getent', 'ahostsv4', name], {acceptedExitCodes: [0, 2], timeoutMs: 1500});
 }
 
 export function isAddress(name: string): boolean {

@@ -34,7 +34,7 @@ const inspectedPaths = [
 
 /** These run once and beside all other probes, so they get more time than a poll. */
 function rootCommand(name: string, argv: Argv): ReadCommand {
-  return defineCommand(`inventory-${name}`, argv, {privileged: true, answers: [0, 1, 2], timeoutMs: 15_000});
+  return defineCommand(`inventory-${name}`, argv, {privileged: true, acceptedExitCodes: [0, 1, 2], timeoutMs: 15_000});
 }
 
 /** Prints every non-comment line of the given files as `file:line`. */

@@ -12,7 +12,7 @@ export const defaultTimeoutMs = 5_000;
 type ReadOptions = {
   readonly privileged?: boolean;
   readonly timeoutMs?: number;
-  readonly answers?: readonly number[];
+  readonly acceptedExitCodes?: readonly number[];
 };
 
 export function defineCommand(name: string, argv: Argv, options: ReadOptions = {}): ReadCommand {
@@ -21,7 +21,7 @@ export function defineCommand(name: string, argv: Argv, options: ReadOptions = {
     argv,
     privileged: options.privileged ?? false,
     timeoutMs: options.timeoutMs ?? defaultTimeoutMs,
-    ...(options.answers === undefined ? {} : {answers: options.answers}),
+    ...(options.acceptedExitCodes === undefined ? {} : {acceptedExitCodes: options.acceptedExitCodes}),
   };
 }
 
@@ -38,8 +38,8 @@ export function resultsByName(results: readonly ReadResult[]): ResultsByName {
 }
 
 /** Returns the output of a required command, or throws its error. A failure never turns into empty output. */
-export function requiredOutput(answers: ResultsByName, command: Pick<ReadCommand, 'name'>, where: string): Output {
-  const result = answers.get(command.name);
+export function requiredOutput(results: ResultsByName, command: Pick<ReadCommand, 'name'>, where: string): Output {
+  const result = results.get(command.name);
   if (result === undefined)
     throw new Failure({code: 'bug', where, what: t('{command} was not run', {command: command.name})});
   if (result.kind === 'error') throw result.error;
@@ -55,13 +55,13 @@ export function requiredOutput(answers: ResultsByName, command: Pick<ReadCommand
 
 /** Returns the output, or null if the program is not installed. Any other failure throws. */
 export function outputIfInstalled(
-  answers: ResultsByName,
+  results: ResultsByName,
   command: Pick<ReadCommand, 'name'>,
   where: string,
 ): Output | null {
-  const result = answers.get(command.name);
+  const result = results.get(command.name);
   if (result?.kind === 'error' && isCommandNotFound(result.error)) return null;
-  return requiredOutput(answers, command, where);
+  return requiredOutput(results, command, where);
 }
 
 /** A shell reports a missing program with exit code 127. Transports that detect it themselves use `missing`. */

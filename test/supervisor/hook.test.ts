@@ -7,7 +7,7 @@ import {connect} from 'node:net';
 import {join} from 'node:path';
 import {expect, onTestFinished, test} from 'vitest';
 import {compileHook, hookLibraries} from '../../scripts/build/hook-libraries.ts';
-import {hookEnvironment} from '../../src/controller/supervisor/hook/start-hook.ts';
+import {hookEnvironment} from '../../src/controller/supervisor/hook/hook-environment.ts';
 import {linux} from '../../src/controller/supervisor/system/linux.ts';
 import {temporaryDirectory} from './support.ts';
 

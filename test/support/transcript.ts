@@ -175,7 +175,7 @@ function newerThan(recorded: HostTranscript, look: ReadCommand): HostTranscript[
   if (!newer.has(look.name)) return undefined;
   return (
     Object.values(recorded.looks).find((said) => 'error' in said && said.error.code === 'unreachable') ?? {
-      exitCode: (look.answers ?? [0]).at(-1) ?? 0,
+      exitCode: (look.acceptedExitCodes ?? [0]).at(-1) ?? 0,
       stdout: '',
       stderr: '',
     }

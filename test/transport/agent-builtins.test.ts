@@ -61,7 +61,13 @@ const looks = asking();
 /** With an empty PATH no program can be started, so only built-ins succeed. */
 const alone = asking('/nonexistent');
 
-const look = (argv: Argv): ReadCommand => ({name: 'x', argv, privileged: true, timeoutMs: 5000, answers: [0, 1, 2]});
+const look = (argv: Argv): ReadCommand => ({
+  name: 'x',
+  argv,
+  privileged: true,
+  timeoutMs: 5000,
+  acceptedExitCodes: [0, 1, 2],
+});
 
 async function ask(argv: Argv, of: Reads = looks): Promise<string> {
   const [result] = await of.all([look(argv)], never);

@@ -1,7 +1,8 @@
 // Text from a host cannot control a terminal, whatever it contains.
 
 import {describe, expect, it} from 'vitest';
-import {cleanBytes, cleanText} from '../../src/engine/transport/output.ts';
+import {cleanText} from '../../src/base/core/clean-text.ts';
+import {cleanBytes} from '../../src/engine/transport/output.ts';
 
 const esc = '\x1b';
 const bel = '\x07';

@@ -84,7 +84,7 @@ describe('concurrent reads', () => {
       [
         look(['sh', '-c', 'sleep 0.2; echo slow; echo words >&2']),
         look(['echo', 'fast', "it's", '']),
-        look(['sh', '-c', 'exit 3'], {answers: [0, 3]}),
+        look(['sh', '-c', 'exit 3'], {acceptedExitCodes: [0, 3]}),
         look(['sh', '-c', 'echo why >&2; exit 4']),
         look(['no-such-program']),
         look(['sh', '-c', 'kill -9 $$']),

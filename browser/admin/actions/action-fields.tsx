@@ -10,7 +10,7 @@ import type {Failure} from '../../shared/api/failure.ts';
 import {useLive} from '../../shared/live/use-live.tsx';
 import {capitalize} from '../../shared/words/capitalize.ts';
 import {textIfAny} from '../../shared/words/catalogue.ts';
-import {useSay, useWords} from '../../shared/words/use-words.tsx';
+import {useTranslate, useWords} from '../../shared/words/use-words.tsx';
 import style from './action-fields.module.css';
 
 type ActionFieldsProps = {
@@ -45,7 +45,7 @@ export function ActionFields({offer, given, missing}: ActionFieldsProps): ReactN
 type OneFieldProps = {readonly field: ActionField; readonly given: string; readonly missing: boolean};
 
 function OneField({field, given, missing}: OneFieldProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {language} = useWords();
   const choices = useChoices(field);
   // The selection is held here, so that it survives when the choices load or change.
@@ -54,8 +54,8 @@ function OneField({field, given, missing}: OneFieldProps): ReactNode {
     name: field.name,
     label: capitalize(field.title[language]),
     withAsterisk: field.required,
-    error: missing ? say('actions.required') : undefined,
-    description: field.required ? undefined : say('field.optional'),
+    error: missing ? t('actions.required') : undefined,
+    description: field.required ? undefined : t('field.optional'),
   };
   if (field.kind === 'flag') {
     return (
@@ -70,7 +70,7 @@ function OneField({field, given, missing}: OneFieldProps): ReactNode {
   if (choices !== null) {
     // The choices may load after the page, and the value from the URL must survive until then.
     const known = chosen === '' || choices.includes(chosen) ? choices : [chosen, ...choices];
-    const none = {value: '', label: field.required ? '–' : say('actions.decide')};
+    const none = {value: '', label: field.required ? '–' : t('actions.decide')};
     return (
       <NativeSelect
         {...common}

@@ -15,19 +15,19 @@ import {DangerMark} from '../../shared/plan/danger-mark.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {Link, useRoute} from '../../shared/route/router.tsx';
 import {capitalize} from '../../shared/words/capitalize.ts';
-import {useSay, useWords} from '../../shared/words/use-words.tsx';
+import {useTranslate, useWords} from '../../shared/words/use-words.tsx';
 import {ActionFields, inputOf, missingIn, withFieldTitles} from './action-fields.tsx';
 import {PlanPanel} from './plan-panel.tsx';
 
 export function ActionPage({id}: {readonly id: string}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const resource = useResource(listActions());
   return (
     <ResourceView resource={resource} lines={6}>
       {(offers) => {
         const offer = offers.find((one) => one.id === id);
         if (offer !== undefined) return <OneAction offer={offer} />;
-        return <PageHead title={say('actions.unknown', {id})} lead={<Link to="actions">{say('actions.all')}</Link>} />;
+        return <PageHead title={t('actions.unknown', {id})} lead={<Link to="actions">{t('actions.all')}</Link>} />;
       }}
     </ResourceView>
   );
@@ -40,7 +40,7 @@ type Stage =
   | {readonly kind: 'planned'; readonly input: ActionInput; readonly answer: PlanResponse};
 
 function OneAction({offer}: {readonly offer: ActionInfo}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {language} = useWords();
   const {query} = useRoute();
   const [stage, setStage] = useState<Stage>({kind: 'asking'});
@@ -67,7 +67,7 @@ function OneAction({offer}: {readonly offer: ActionInfo}): ReactNode {
         <DangerMark danger={offer.danger} />
       </PageHead>
       <div className="stack">
-        <Panel title={say('actions.fields')}>
+        <Panel title={t('actions.fields')}>
           <form
             onSubmit={submit}
             onChange={() => stage.kind === 'planned' && setStage({kind: 'asking'})}
@@ -77,12 +77,12 @@ function OneAction({offer}: {readonly offer: ActionInfo}): ReactNode {
             <ActionFields offer={offer} given={query} missing={fault} />
             <div>
               <Button type="submit" loading={stage.kind === 'planning'}>
-                {say('actions.show-plan')}
+                {t('actions.show-plan')}
               </Button>
             </div>
           </form>
         </Panel>
-        {stage.kind === 'planning' && <Note level="info">{say('actions.planning')}</Note>}
+        {stage.kind === 'planning' && <Note level="info">{t('actions.planning')}</Note>}
         {stage.kind === 'failed' && <FailureNote failure={withFieldTitles(stage.failure, offer, language)} />}
         {stage.kind === 'planned' && (
           <PlanPanel offer={offer} input={stage.input} answer={stage.answer} again={() => void plan(stage.input)} />

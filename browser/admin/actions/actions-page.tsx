@@ -8,16 +8,16 @@ import {DangerMark} from '../../shared/plan/danger-mark.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {Link} from '../../shared/route/router.tsx';
 import {capitalize} from '../../shared/words/capitalize.ts';
-import {useSay, useWords} from '../../shared/words/use-words.tsx';
+import {useTranslate, useWords} from '../../shared/words/use-words.tsx';
 import style from './actions-page.module.css';
 
 export function ActionsPage(): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {language} = useWords();
   const resource = useResource(listActions());
   return (
     <>
-      <PageHead title={say('actions.page')} lead={say('actions.explain')} />
+      <PageHead title={t('actions.page')} lead={t('actions.explain')} />
       <ResourceView resource={resource} lines={10}>
         {(offers) => (
           <ul className={style['offers']}>
@@ -30,7 +30,7 @@ export function ActionsPage(): ReactNode {
                 <p>{offer.explain[language]}</p>
                 <p className={style['foot']}>
                   <code>{offer.id}</code>
-                  <span>{offer.services.length === 0 ? say('actions.whole') : offer.services.join(', ')}</span>
+                  <span>{offer.services.length === 0 ? t('actions.whole') : offer.services.join(', ')}</span>
                 </p>
               </li>
             ))}

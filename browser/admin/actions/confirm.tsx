@@ -5,7 +5,7 @@ import type {ClipboardEvent, FormEvent, ReactNode} from 'react';
 import {useState} from 'react';
 import type {ShownPlan} from '../../shared/api/actions.ts';
 import {capitalize} from '../../shared/words/capitalize.ts';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import style from './confirm.module.css';
 
 type ConfirmProps = {
@@ -18,21 +18,21 @@ type ConfirmProps = {
 };
 
 export function Confirm({plan, typed, why, busy, run}: ConfirmProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const [fault, setFault] = useState<'name' | 'reason' | null>(null);
   const [safeReason, setSafeReason] = useState(why);
   if (!typed) {
     return (
       <div className={style['safe']}>
         <TextInput
-          label={say('plan.reason')}
+          label={t('plan.reason')}
           maxLength={500}
           mb="sm"
           value={safeReason}
           onChange={(event) => setSafeReason(event.currentTarget.value)}
         />
         <Button loading={busy} onClick={() => run(safeReason.trim() === '' ? {} : {reason: safeReason.trim()})}>
-          {say('plan.run')}
+          {t('plan.run')}
         </Button>
       </div>
     );
@@ -49,11 +49,11 @@ export function Confirm({plan, typed, why, busy, run}: ConfirmProps): ReactNode 
   const noPaste = (event: ClipboardEvent): void => event.preventDefault();
   return (
     <form className={style['typed']} onSubmit={submit} autoComplete="off">
-      <p>{say('plan.confirm-lead')}</p>
+      <p>{t('plan.confirm-lead')}</p>
       <TextInput
         name="name"
-        label={capitalize(say('confirm.name', {target: plan.target}))}
-        error={fault === 'name' ? say('confirm.wrong', {target: plan.target}) : undefined}
+        label={capitalize(t('confirm.name', {target: plan.target}))}
+        error={fault === 'name' ? t('confirm.wrong', {target: plan.target}) : undefined}
         onPaste={noPaste}
         onDrop={(event) => event.preventDefault()}
         autoComplete="off"
@@ -62,12 +62,12 @@ export function Confirm({plan, typed, why, busy, run}: ConfirmProps): ReactNode 
       />
       <TextInput
         name="reason"
-        label={capitalize(say('confirm.reason'))}
+        label={capitalize(t('confirm.reason'))}
         maxLength={500}
-        error={fault === 'reason' ? say('confirm.no-reason') : undefined}
+        error={fault === 'reason' ? t('confirm.no-reason') : undefined}
       />
       <Button type="submit" color={plan.danger === 'destructive' ? 'red' : 'orange.9'} loading={busy}>
-        {say('plan.run')}
+        {t('plan.run')}
       </Button>
     </form>
   );

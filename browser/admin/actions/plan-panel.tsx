@@ -16,7 +16,7 @@ import {asFindings} from '../../shared/plan/plan-findings.ts';
 import {Evidence, PlanView} from '../../shared/plan/plan-view.tsx';
 import {usePlanWords} from '../../shared/plan/use-plan-words.ts';
 import {useRoute} from '../../shared/route/router.tsx';
-import {useSay, useWords} from '../../shared/words/use-words.tsx';
+import {useTranslate, useWords} from '../../shared/words/use-words.tsx';
 import {commandOf} from './command-of.ts';
 import {Confirm} from './confirm.tsx';
 
@@ -28,18 +28,18 @@ type PlanPanelProps = {
 };
 
 export function PlanPanel({offer, input, answer: response, again}: PlanPanelProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {language} = useWords();
   const read = usePlanWords();
   const button = (
     <Button variant="default" size="compact-xs" onClick={again}>
-      {say('plan.again')}
+      {t('plan.again')}
     </Button>
   );
   if (response.kind === 'refusal') {
     return (
-      <Panel title={say('plan.refused-heading')} tone="critical" aside={button}>
-        <p>{say('plan.refused-lead')}</p>
+      <Panel title={t('plan.refused-heading')} tone="critical" aside={button}>
+        <p>{t('plan.refused-lead')}</p>
         {response.evidence !== null && <Evidence evidence={response.evidence} />}
         <FindingList findings={asFindings(response.findings, language)} />
       </Panel>
@@ -49,7 +49,7 @@ export function PlanPanel({offer, input, answer: response, again}: PlanPanelProp
   const tone = plan.danger === 'safe' ? undefined : plan.danger === 'disruptive' ? 'warning' : 'critical';
   return (
     <Panel
-      title={`${say('plan.heading')}: ${read(plan.title)}`}
+      title={`${t('plan.heading')}: ${read(plan.title)}`}
       tone={tone}
       aside={
         <>
@@ -59,7 +59,7 @@ export function PlanPanel({offer, input, answer: response, again}: PlanPanelProp
       }
     >
       {response.kind === 'needs-evidence' && response.why !== null && (
-        <Note level="warning">{say('plan.evidence', {why: response.why})}</Note>
+        <Note level="warning">{t('plan.evidence', {why: response.why})}</Note>
       )}
       <PlanView plan={plan} />
       <RunIt offer={offer} input={input} planned={response} />
@@ -70,7 +70,7 @@ export function PlanPanel({offer, input, answer: response, again}: PlanPanelProp
 type RunItProps = {readonly offer: ActionInfo; readonly input: ActionInput; readonly planned: Planned};
 
 function RunIt({offer, input, planned}: RunItProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {go} = useRoute();
   const [busy, setBusy] = useState(false);
   const [failure, setFailure] = useState<Failure | null>(null);
@@ -80,13 +80,13 @@ function RunIt({offer, input, planned}: RunItProps): ReactNode {
     const command = commandOf(offer, input, plan);
     return (
       <Note level="critical">
-        <p style={{margin: '0 0 0.5rem'}}>{say('plan.terminal', {why: why ?? say(`danger.${plan.danger}`)})}</p>
-        <CommandLine title={say('plan.terminal-do')} command={command} />
+        <p style={{margin: '0 0 0.5rem'}}>{t('plan.terminal', {why: why ?? t(`danger.${plan.danger}`)})}</p>
+        <CommandLine title={t('plan.terminal-do')} command={command} />
       </Note>
     );
   }
   if (holder !== undefined) {
-    return <Note level="warning">{say('plan.locked', {operator: holder.operator, title: holder.title})}</Note>;
+    return <Note level="warning">{t('plan.locked', {operator: holder.operator, title: holder.title})}</Note>;
   }
   const run = async (confirmed: {readonly confirm?: string; readonly reason?: string}): Promise<void> => {
     setBusy(true);

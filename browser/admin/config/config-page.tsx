@@ -8,33 +8,33 @@ import {PageHead} from '../../shared/kit/page-head.tsx';
 import {Panel} from '../../shared/kit/panel.tsx';
 import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 
 export function ConfigPage(): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const [text, setText] = useState('');
   const resource = useResource(getConfig());
   const wanted = text.trim().toLowerCase();
   return (
     <>
-      <PageHead title={say('config.page')} lead={say('config.lead')}>
+      <PageHead title={t('config.page')} lead={t('config.lead')}>
         <TextInput
           data-filter
           type="search"
-          aria-label={say('config.filter')}
-          placeholder={say('config.filter')}
+          aria-label={t('config.filter')}
+          placeholder={t('config.filter')}
           value={text}
           onChange={(event) => setText(event.currentTarget.value)}
         />
       </PageHead>
       <ResourceView resource={resource} lines={12}>
         {(config) => (
-          <Panel title={say('config.page')} flush>
+          <Panel title={t('config.page')} flush>
             <table className="plain">
               <thead>
                 <tr>
-                  <th scope="col">{say('config.key')}</th>
-                  <th scope="col">{say('config.value')}</th>
+                  <th scope="col">{t('config.key')}</th>
+                  <th scope="col">{t('config.value')}</th>
                 </tr>
               </thead>
               <tbody>

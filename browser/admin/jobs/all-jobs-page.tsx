@@ -6,7 +6,7 @@ import {JobList} from '../../shared/jobs/job-list.tsx';
 import {DataTable} from '../../shared/kit/data-table.tsx';
 import {Panel} from '../../shared/kit/panel.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import {JobActions} from './job-actions.tsx';
 
 export function AllJobsPage(): ReactNode {
@@ -21,18 +21,18 @@ export function AllJobsPage(): ReactNode {
 }
 
 function UsagePanel(): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {value} = useResource(getUsage(), 15);
   if (value === null || value.length === 0) return null;
   return (
-    <Panel title={say('job.usage')} flush>
+    <Panel title={t('job.usage')} flush>
       <DataTable
         rows={value}
         keyOf={({user}) => user}
         columns={[
-          {title: say('job.user'), cell: ({user}) => user},
-          {title: say('glance.jobs'), cell: ({jobs}) => jobs},
-          {title: say('job.cpus'), cell: ({cpus}) => cpus},
+          {title: t('job.user'), cell: ({user}) => user},
+          {title: t('glance.jobs'), cell: ({jobs}) => jobs},
+          {title: t('job.cpus'), cell: ({cpus}) => cpus},
           {title: 'GPU', cell: ({gpus}) => gpus},
         ]}
       />

@@ -4,11 +4,11 @@ import type {ReactNode} from 'react';
 import {isHeld} from '../../../src/base/core/slurm-job.ts';
 import type {Job} from '../../shared/api/jobs.ts';
 import {hasPendingPart, pendingHetJobId} from '../../shared/api/jobs.ts';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import {ActionButton} from '../nodes/action-button.tsx';
 
 export function JobActions({job}: {readonly job: Job}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   if (job.phase === 'ended') return null;
   const held = isHeld(job.reason);
   const id = pendingHetJobId(job) ?? job.id;
@@ -16,8 +16,8 @@ export function JobActions({job}: {readonly job: Job}): ReactNode {
   return (
     <>
       {hasPendingPart(job) && (
-        <ActionButton action="slurm-job" input={{job: id, mode: order}} label={`${say(`job.${order}`)} ${id}`}>
-          {say(`job.${order}`)}
+        <ActionButton action="slurm-job" input={{job: id, mode: order}} label={`${t(`job.${order}`)} ${id}`}>
+          {t(`job.${order}`)}
         </ActionButton>
       )}
       {(job.phase === 'running' && job.array === null ? (['limit', 'requeue'] as const) : (['limit'] as const)).map(
@@ -26,14 +26,14 @@ export function JobActions({job}: {readonly job: Job}): ReactNode {
             key={mode}
             action="slurm-job"
             input={{job: job.id, mode}}
-            label={`${say(`job.${mode}`)} ${job.id}`}
+            label={`${t(`job.${mode}`)} ${job.id}`}
           >
-            {say(`job.${mode}`)}
+            {t(`job.${mode}`)}
           </ActionButton>
         ),
       )}
-      <ActionButton action="slurm-job" input={{job: id, mode: 'cancel'}} label={`${say('job.cancel')} ${id}`}>
-        {say('frame.cancel')}
+      <ActionButton action="slurm-job" input={{job: id, mode: 'cancel'}} label={`${t('job.cancel')} ${id}`}>
+        {t('frame.cancel')}
       </ActionButton>
     </>
   );

@@ -16,11 +16,11 @@ import {EmptyState, Panel} from '../../shared/kit/panel.tsx';
 import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import {useLive} from '../../shared/live/use-live.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import style from './logs-page.module.css';
 
 export function LogsPage(): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const [span, setSpan] = useState<(typeof logSpans)[number]>('recent');
   const [priority, setPriority] = useState(6);
   const [text, setText] = useState('');
@@ -35,24 +35,24 @@ export function LogsPage(): ReactNode {
   const resource = useResource(getLogs({...filter, before: pages.cursor}), isLive ? 20 : undefined);
   return (
     <>
-      <PageHead title={say('logs.page')} lead={say('logs.lead')}>
-        <FilterField size="sm" label={say('logs.filter')} value={text} change={setText} />
-        <FilterField size="sm" label={say('logs.unit-filter')} value={unit} change={setUnit} />
+      <PageHead title={t('logs.page')} lead={t('logs.lead')}>
+        <FilterField size="sm" label={t('logs.filter')} value={text} change={setText} />
+        <FilterField size="sm" label={t('logs.unit-filter')} value={unit} change={setUnit} />
         <ChoiceRow
-          label={say('charts.range')}
+          label={t('charts.range')}
           options={logSpans}
-          word={(one) => say(`logs.span-${one}`)}
+          word={(one) => t(`logs.span-${one}`)}
           chosen={span}
           choose={setSpan}
         />
         <NativeSelect
-          aria-label={say('logs.host')}
+          aria-label={t('logs.host')}
           value={host}
           onChange={(event) => setHost(event.currentTarget.value)}
-          data={[{value: 'all', label: say('logs.all-hosts')}, ...hosts.map((name) => ({value: name, label: name}))]}
+          data={[{value: 'all', label: t('logs.all-hosts')}, ...hosts.map((name) => ({value: name, label: name}))]}
         />
         <NativeSelect
-          aria-label={say('logs.level')}
+          aria-label={t('logs.level')}
           value={String(priority)}
           onChange={(event) => setPriority(Number(event.currentTarget.value))}
           data={priorityNames.map((name, index) => ({value: String(index), label: name}))}
@@ -67,33 +67,33 @@ export function LogsPage(): ReactNode {
 
 /** Unreadable journals are listed above the lines, so that the result does not look complete. */
 function Lines({logs: {host, lines, hosts}, buttons}: {readonly logs: Logs; readonly buttons: ReactNode}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const lost = hosts.filter(({why}) => why !== null);
-  const of = host === 'all' ? say('logs.all-hosts') : host;
+  const of = host === 'all' ? t('logs.all-hosts') : host;
   return (
     <div className="stack">
       {lost.map((one) => (
         <Note key={one.host} level="warning">
-          {say('logs.unheard', {host: one.host, why: one.why ?? ''})}
+          {t('logs.unheard', {host: one.host, why: one.why ?? ''})}
         </Note>
       ))}
-      <Panel title={say('logs.of', {host: of})} flush aside={buttons}>
-        {lines.length === 0 ? <EmptyState>{say('logs.empty')}</EmptyState> : <LineTable lines={lines} />}
+      <Panel title={t('logs.of', {host: of})} flush aside={buttons}>
+        {lines.length === 0 ? <EmptyState>{t('logs.empty')}</EmptyState> : <LineTable lines={lines} />}
       </Panel>
     </div>
   );
 }
 
 function LineTable({lines}: Pick<Logs, 'lines'>): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   return (
     <table className={`plain cards ${style['lines']}`}>
       <thead>
         <tr>
-          <th scope="col">{say('logs.time')}</th>
-          <th scope="col">{say('logs.host')}</th>
-          <th scope="col">{say('logs.unit')}</th>
-          <th scope="col">{say('logs.text')}</th>
+          <th scope="col">{t('logs.time')}</th>
+          <th scope="col">{t('logs.host')}</th>
+          <th scope="col">{t('logs.unit')}</th>
+          <th scope="col">{t('logs.text')}</th>
         </tr>
       </thead>
       <tbody>

@@ -12,7 +12,7 @@ import {EmptyState, Panel} from '../../shared/kit/panel.tsx';
 import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {useRoute} from '../../shared/route/router.tsx';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import {ActionButton} from './action-button.tsx';
 import style from './compute-panel.module.css';
 import {nodeLevel, nodeModes} from './offered-actions.ts';
@@ -20,7 +20,7 @@ import {nodeLevel, nodeModes} from './offered-actions.ts';
 const pageSize = 50;
 
 export function ComputePanel(): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const [{search, offset}, show] = useState({search: '', offset: 0});
   const [typed, type] = useDebouncedText(search, (text) => show({search: text, offset: 0}));
   const resource = useResource(listNodes(search.trim(), offset, pageSize), 5);
@@ -28,13 +28,13 @@ export function ComputePanel(): ReactNode {
   const aside = (
     <>
       {page !== null && resource.failure === null && (
-        <span>{say('glance.nodes-of', {up: formatCount(page.available), total: formatCount(page.total)})}</span>
+        <span>{t('glance.nodes-of', {up: formatCount(page.available), total: formatCount(page.total)})}</span>
       )}
       <TextInput
         type="search"
         size="xs"
-        aria-label={say('compute.search')}
-        placeholder={say('compute.search')}
+        aria-label={t('compute.search')}
+        placeholder={t('compute.search')}
         value={typed}
         maxLength={256}
         onChange={(event) => type(event.currentTarget.value)}
@@ -42,12 +42,12 @@ export function ComputePanel(): ReactNode {
     </>
   );
   return (
-    <Panel title={say('nodes.compute')} flush aside={aside}>
+    <Panel title={t('nodes.compute')} flush aside={aside}>
       <ResourceView resource={resource} lines={2}>
         {({nodes, matching, total}) => (
           <>
             {nodes.length === 0 ? (
-              <EmptyState>{say(total === 0 ? 'nodes.none' : 'compute.no-match')}</EmptyState>
+              <EmptyState>{t(total === 0 ? 'nodes.none' : 'compute.no-match')}</EmptyState>
             ) : (
               <NodeTable nodes={nodes} isStale={resource.failure !== null} />
             )}
@@ -64,28 +64,28 @@ export function ComputePanel(): ReactNode {
 
 /** A state that could not be refreshed is shown as unknown. */
 function NodeTable({nodes, isStale}: {readonly nodes: readonly ComputeNode[]; readonly isStale: boolean}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const share = (key: 'cpus' | 'gpus' | 'memoryMiB', format: (amount: number) => string) => ({
     nowrap: true,
-    cell: (node: ComputeNode) => say('used.of', {used: format(node[key].used), requested: format(node[key].total)}),
+    cell: (node: ComputeNode) => t('used.of', {used: format(node[key].used), requested: format(node[key].total)}),
   });
   const columns: readonly Column<ComputeNode>[] = [
-    {title: say('nodes.name'), cell: ({name}) => <b>{name}</b>},
+    {title: t('nodes.name'), cell: ({name}) => <b>{name}</b>},
     {
-      title: say('job.state'),
+      title: t('job.state'),
       cell: ({state, reason}) => (
         <div>
-          <LevelMark level={nodeLevel(isStale ? undefined : state)} word={isStale ? say('level.unknown') : state} />
+          <LevelMark level={nodeLevel(isStale ? undefined : state)} word={isStale ? t('level.unknown') : state} />
           <div className="quiet">{reason}</div>
         </div>
       ),
     },
-    {title: say('job.partition'), cell: ({partitions}) => partitions.join(', ')},
-    {title: say('job.cpus'), ...share('cpus', formatCount)},
-    {title: say('job.memory'), ...share('memoryMiB', (mebibytes) => formatBytes(mebibytes * 2 ** 20))},
-    ...(nodes.some(({gpus}) => gpus.total > 0) ? [{title: say('job.gpus'), ...share('gpus', formatCount)}] : []),
+    {title: t('job.partition'), cell: ({partitions}) => partitions.join(', ')},
+    {title: t('job.cpus'), ...share('cpus', formatCount)},
+    {title: t('job.memory'), ...share('memoryMiB', (mebibytes) => formatBytes(mebibytes * 2 ** 20))},
+    ...(nodes.some(({gpus}) => gpus.total > 0) ? [{title: t('job.gpus'), ...share('gpus', formatCount)}] : []),
     {
-      title: say('actions.title'),
+      title: t('actions.title'),
       buttons: true,
       cell: ({name, state}) => <NodeButtons name={name} state={isStale ? undefined : state} />,
     },
@@ -96,32 +96,32 @@ function NodeTable({nodes, isStale}: {readonly nodes: readonly ComputeNode[]; re
 type PagerProps = {readonly offset: number; readonly matching: number; readonly turn: (offset: number) => void};
 
 function Pager({offset, matching, turn}: PagerProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const last = Math.min(offset + pageSize, matching);
   return (
     <Group justify="flex-end" gap="xs" p="xs">
-      {say('jobs.of', {first: formatCount(offset + 1), last: formatCount(last), total: formatCount(matching)})}
+      {t('jobs.of', {first: formatCount(offset + 1), last: formatCount(last), total: formatCount(matching)})}
       <Button variant="default" size="compact-xs" disabled={offset === 0} onClick={() => turn(offset - pageSize)}>
-        {say('compute.previous')}
+        {t('compute.previous')}
       </Button>
       <Button variant="default" size="compact-xs" disabled={last === matching} onClick={() => turn(last)}>
-        {say('compute.next')}
+        {t('compute.next')}
       </Button>
     </Group>
   );
 }
 
 function NodeButtons({name, state}: {readonly name: string; readonly state: string | undefined}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   return nodeModes(state).map((mode) => (
-    <ActionButton key={mode} action="slurm-node" input={{nodes: name, mode}} label={say(`nodes.${mode}-of`, {name})}>
-      {say(`nodes.${mode}`)}
+    <ActionButton key={mode} action="slurm-node" input={{nodes: name, mode}} label={t(`nodes.${mode}-of`, {name})}>
+      {t(`nodes.${mode}`)}
     </ActionButton>
   ));
 }
 
 function ByName(): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {go} = useRoute();
   const [nodes, setNodes] = useState('');
   const to = (mode: 'drain' | 'resume'): void =>
@@ -129,18 +129,18 @@ function ByName(): ReactNode {
   return (
     <div className={style['several']}>
       <TextInput
-        label={say('nodes.several')}
-        placeholder={say('nodes.which')}
+        label={t('nodes.several')}
+        placeholder={t('nodes.which')}
         value={nodes}
         onChange={(event) => setNodes(event.currentTarget.value)}
         spellCheck={false}
         autoCapitalize="none"
       />
       <Button variant="default" disabled={nodes.trim() === ''} onClick={() => to('drain')}>
-        {say('nodes.drain')}
+        {t('nodes.drain')}
       </Button>
       <Button variant="default" disabled={nodes.trim() === ''} onClick={() => to('resume')}>
-        {say('nodes.resume')}
+        {t('nodes.resume')}
       </Button>
     </div>
   );

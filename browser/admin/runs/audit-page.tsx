@@ -18,26 +18,26 @@ import {useResource} from '../../shared/resource/use-resource.ts';
 import {useSession} from '../../shared/session/use-session.tsx';
 import {capitalize} from '../../shared/words/capitalize.ts';
 import {textIfAny} from '../../shared/words/catalogue.ts';
-import {useSay, useWords} from '../../shared/words/use-words.tsx';
+import {useTranslate, useWords} from '../../shared/words/use-words.tsx';
 import {RunTable} from './run-table.tsx';
 import {RunState} from './run-words.tsx';
 
 const parts = ['operations', 'users'] as const;
 
 export function AuditPage(): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {account} = useSession();
   const [part, setPart] = useState<(typeof parts)[number]>('operations');
   const [text, setText] = useState('');
   return (
     <>
-      <PageHead title={say('audit.page')} lead={say('audit.lead')}>
-        <FilterField size="sm" label={say('logs.filter')} value={text} change={setText} />
+      <PageHead title={t('audit.page')} lead={t('audit.lead')}>
+        <FilterField size="sm" label={t('logs.filter')} value={text} change={setText} />
         {account.role === 'admin' && (
           <ChoiceRow
-            label={say('audit.page')}
+            label={t('audit.page')}
             options={parts}
-            word={(one) => say(`audit.${one}`)}
+            word={(one) => t(`audit.${one}`)}
             chosen={part}
             choose={setPart}
           />
@@ -49,7 +49,7 @@ export function AuditPage(): ReactNode {
 }
 
 function Operations({text}: {readonly text: string}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const read = usePlanWords();
   const pages = useCursorPages({text});
   const resource = useResource(listAudit({text, before: pages.cursor}));
@@ -63,9 +63,9 @@ function Operations({text}: {readonly text: string}): ReactNode {
         }));
         return (
           <div className="stack">
-            {unread.length > 0 && <Note level="warning">{say('audit.unread', {hosts: unread.join(', ')})}</Note>}
-            <Panel title={say('audit.operations')} flush aside={pages.buttons(next)}>
-              {lines.length === 0 ? <EmptyState>{say('audit.empty')}</EmptyState> : <RunTable lines={lines} />}
+            {unread.length > 0 && <Note level="warning">{t('audit.unread', {hosts: unread.join(', ')})}</Note>}
+            <Panel title={t('audit.operations')} flush aside={pages.buttons(next)}>
+              {lines.length === 0 ? <EmptyState>{t('audit.empty')}</EmptyState> : <RunTable lines={lines} />}
             </Panel>
           </div>
         );
@@ -75,28 +75,28 @@ function Operations({text}: {readonly text: string}): ReactNode {
 }
 
 function UserChanges({text}: {readonly text: string}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {language} = useWords();
   const pages = useCursorPages({text});
   const resource = useResource(listUserChanges({text, before: pages.cursor}));
   const word = (id: string, fallback: string): string => textIfAny(language, id) ?? fallback;
   const detailOf = ([name, value]: [string, unknown]): string => {
-    if (name === 'disabled') return say(value === true ? 'users.disabled' : 'users.active');
+    if (name === 'disabled') return t(value === true ? 'users.disabled' : 'users.active');
     return `${word(`input.${name}`, name)}: ${name === 'role' ? word(`role.${value}`, '') : String(value || '–')}`;
   };
   const columns: readonly Column<UserRecord & {readonly key: string}>[] = [
-    {title: capitalize(say('runs.when')), nowrap: true, cell: ({at}) => momentText(at)},
-    {title: say('users.name'), cell: ({user}) => user},
-    {title: say('audit.change'), cell: ({event}) => word(`audit.${event}`, event)},
-    {title: say('audit.values'), cell: ({details}) => Object.entries(details).map(detailOf).join(', ') || '–'},
-    {title: capitalize(say('runs.who')), cell: ({by}) => by},
+    {title: capitalize(t('runs.when')), nowrap: true, cell: ({at}) => momentText(at)},
+    {title: t('users.name'), cell: ({user}) => user},
+    {title: t('audit.change'), cell: ({event}) => word(`audit.${event}`, event)},
+    {title: t('audit.values'), cell: ({details}) => Object.entries(details).map(detailOf).join(', ') || '–'},
+    {title: capitalize(t('runs.who')), cell: ({by}) => by},
   ];
   return (
     <ResourceView resource={resource} lines={8}>
       {({changes, next}) => (
-        <Panel title={say('audit.users')} flush aside={pages.buttons(next)}>
+        <Panel title={t('audit.users')} flush aside={pages.buttons(next)}>
           {changes.length === 0 ? (
-            <EmptyState>{say('audit.empty')}</EmptyState>
+            <EmptyState>{t('audit.empty')}</EmptyState>
           ) : (
             <DataTable
               columns={columns}

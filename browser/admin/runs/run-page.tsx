@@ -15,12 +15,12 @@ import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import {operationLine} from '../../shared/plan/operation-words.ts';
 import {usePlanWords} from '../../shared/plan/use-plan-words.ts';
 import {useResource} from '../../shared/resource/use-resource.ts';
-import {useSay, useTimeWords} from '../../shared/words/use-words.tsx';
+import {useTimeWords, useTranslate} from '../../shared/words/use-words.tsx';
 import style from './run-page.module.css';
 import {RunState, StepState} from './run-words.tsx';
 
 export function RunPage({id}: {readonly id: string}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const read = usePlanWords();
   const [ended, setEnded] = useState(false);
   const resource = useResource(getRun(id), ended ? undefined : 2);
@@ -29,7 +29,7 @@ export function RunPage({id}: {readonly id: string}): ReactNode {
   return (
     <>
       <PageHead
-        title={run?.title == null ? say('run.title', {run: id}) : read(run.title)}
+        title={run?.title == null ? t('run.title', {run: id}) : read(run.title)}
         lead={run === null ? undefined : <RunLead run={run} />}
       >
         {run !== null && <RunState state={run.state} result={run.result} />}
@@ -42,20 +42,20 @@ export function RunPage({id}: {readonly id: string}): ReactNode {
 
 function RunLead({run}: {readonly run: ShownRun}): ReactNode {
   const time = useTimeWords();
-  const say = useSay();
+  const t = useTranslate();
   const {user, console: place, reason, startedAt, endedAt} = run.meta;
   const took = endedAt === null ? '' : ` · ${time.duration(endedAt - startedAt)}`;
-  const why = reason === null ? say('runs.no-reason') : say('runs.why', {reason});
+  const why = reason === null ? t('runs.no-reason') : t('runs.why', {reason});
   return (
     <>
-      {say('run.by', {actor: `${user}@${place}`})} · {why}
+      {t('run.by', {actor: `${user}@${place}`})} · {why}
       {took}
     </>
   );
 }
 
 function RunParts({run}: {readonly run: ShownRun}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {changed, unchanged, failed, unknown, skipped} = run.counts;
   const done = run.steps.filter(({result}) => result !== 'waiting' && result !== 'running').length;
   const read = usePlanWords();
@@ -64,24 +64,24 @@ function RunParts({run}: {readonly run: ShownRun}): ReactNode {
       {run.stop !== null && (
         <Note level="critical">
           {read(run.stop.what)}
-          {run.stop.hint !== null && <p>{say('frame.hint', {hint: run.stop.hint})}</p>}
+          {run.stop.hint !== null && <p>{t('frame.hint', {hint: run.stop.hint})}</p>}
         </Note>
       )}
       {run.account !== null && (
         <Note level={run.result === 'done' ? 'ok' : 'warning'}>
-          <b>{say('run.account')}:</b> {read(run.account)}
+          <b>{t('run.account')}:</b> {read(run.account)}
         </Note>
       )}
       <Panel
-        title={say('runs.steps')}
+        title={t('runs.steps')}
         flush
         aside={
           <>
-            <span>{say('run.of', {done, total: run.steps.length})}</span>
+            <span>{t('run.of', {done, total: run.steps.length})}</span>
             <span>
-              {say('run.counts', {changed, unchanged, failed})}
-              {unknown > 0 && `, ${say('run.counts-unknown', {count: unknown})}`}
-              {skipped > 0 && `, ${say('run.counts-skipped', {count: skipped})}`}
+              {t('run.counts', {changed, unchanged, failed})}
+              {unknown > 0 && `, ${t('run.counts-unknown', {count: unknown})}`}
+              {skipped > 0 && `, ${t('run.counts-skipped', {count: skipped})}`}
             </span>
           </>
         }
@@ -96,7 +96,7 @@ function RunParts({run}: {readonly run: ShownRun}): ReactNode {
 
 function OneStep({step}: {readonly step: RunStep}): ReactNode {
   const time = useTimeWords();
-  const say = useSay();
+  const t = useTranslate();
   const read = usePlanWords();
   return (
     <details className={style['step']}>
@@ -108,15 +108,15 @@ function OneStep({step}: {readonly step: RunStep}): ReactNode {
       </summary>
       <div className={style['detail']}>
         <p className="mono quiet">{operationLine(step.operation)}</p>
-        {step.saw !== null && <RawText title={say('run.saw')} text={read(step.saw)} />}
-        {step.diff !== null && <RawText title={say('run.diff')} text={step.diff} />}
+        {step.saw !== null && <RawText title={t('run.saw')} text={read(step.saw)} />}
+        {step.diff !== null && <RawText title={t('run.diff')} text={step.diff} />}
       </div>
     </details>
   );
 }
 
 function CancelRun({id}: {readonly id: string}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const [requested, setAsked] = useState(false);
   const [failure, setFailure] = useState<Failure | null>(null);
   const cancel = async (): Promise<void> => {
@@ -125,10 +125,10 @@ function CancelRun({id}: {readonly id: string}): ReactNode {
     else setFailure(response.failure);
   };
   if (failure !== null) return <FailureNote failure={failure} />;
-  if (requested) return <span className="quiet">{say('runs.cancelling')}</span>;
+  if (requested) return <span className="quiet">{t('runs.cancelling')}</span>;
   return (
-    <Button variant="default" onClick={() => void cancel()} title={say('runs.cancel-ask')}>
-      {say('runs.cancel')}
+    <Button variant="default" onClick={() => void cancel()} title={t('runs.cancel-ask')}>
+      {t('runs.cancel')}
     </Button>
   );
 }

@@ -4,7 +4,7 @@ import type {ReactNode} from 'react';
 import {momentText} from '../../shared/jobs/job-table.tsx';
 import {type Column, DataTable} from '../../shared/kit/data-table.tsx';
 import {capitalize} from '../../shared/words/capitalize.ts';
-import {useSay, useTimeWords} from '../../shared/words/use-words.tsx';
+import {useTimeWords, useTranslate} from '../../shared/words/use-words.tsx';
 
 export type RunLine = {
   readonly key: string;
@@ -21,22 +21,22 @@ export type RunLine = {
 
 export function RunTable({lines}: {readonly lines: readonly RunLine[]}): ReactNode {
   const time = useTimeWords();
-  const say = useSay();
+  const t = useTranslate();
   const withTargets = lines.some(({targets}) => targets !== undefined);
   const columns: readonly Column<RunLine>[] = [
-    {title: capitalize(say('runs.when')), nowrap: true, cell: ({at}) => momentText(at)},
-    {title: capitalize(say('runs.what')), cell: ({what}) => what},
-    {title: capitalize(say('runs.result')), cell: ({result}) => result},
-    {title: capitalize(say('runs.who')), cell: ({who}) => who},
+    {title: capitalize(t('runs.when')), nowrap: true, cell: ({at}) => momentText(at)},
+    {title: capitalize(t('runs.what')), cell: ({what}) => what},
+    {title: capitalize(t('runs.result')), cell: ({result}) => result},
+    {title: capitalize(t('runs.who')), cell: ({who}) => who},
     ...(withTargets
-      ? [{title: capitalize(say('runs.targets')), cell: ({targets}: RunLine) => targets?.join(', ') || '–'}]
+      ? [{title: capitalize(t('runs.targets')), cell: ({targets}: RunLine) => targets?.join(', ') || '–'}]
       : []),
     {
-      title: capitalize(say('runs.took')),
+      title: capitalize(t('runs.took')),
       nowrap: true,
       cell: ({tookMs}) => (tookMs === null ? '–' : time.duration(tookMs)),
     },
-    {title: capitalize(say('confirm.reason')), cell: ({reason}) => reason ?? '–'},
+    {title: capitalize(t('confirm.reason')), cell: ({reason}) => reason ?? '–'},
   ];
   return <DataTable columns={columns} rows={lines} keyOf={({key}) => key} />;
 }

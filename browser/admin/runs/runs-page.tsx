@@ -8,22 +8,22 @@ import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import {usePlanWords} from '../../shared/plan/use-plan-words.ts';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {Link} from '../../shared/route/router.tsx';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import {type RunLine, RunTable} from './run-table.tsx';
 import {RunState} from './run-words.tsx';
 
 export function RunsPage(): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const read = usePlanWords();
   const resource = useResource(listRuns(), 10);
   return (
     <>
-      <PageHead title={say('runs.page')} lead={say('runs.lead')} />
+      <PageHead title={t('runs.page')} lead={t('runs.lead')} />
       <ResourceView resource={resource}>
         {({runs}) => (
-          <Panel title={say('runs.page')} flush>
+          <Panel title={t('runs.page')} flush>
             {runs.length === 0 ? (
-              <EmptyState>{say('runs.empty')}</EmptyState>
+              <EmptyState>{t('runs.empty')}</EmptyState>
             ) : (
               <RunTable
                 lines={[...runs].sort((a, b) => b.startedAt - a.startedAt).map((run) => lineOf(run, read(run.title)))}

@@ -14,7 +14,7 @@ import {Dialog} from '../../shared/kit/dialog.tsx';
 import {FailureNote} from '../../shared/kit/failure-note.tsx';
 import {fieldFaults} from '../../shared/kit/field-faults.ts';
 import type {IssuedPassword} from '../../shared/session/one-time-password.tsx';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import {UserOrders} from './user-orders.tsx';
 
 const roles = ['user', 'operator', 'admin'] as const;
@@ -27,7 +27,7 @@ type UserDialogProps = {
 };
 
 export function UserDialog({user, close, done}: UserDialogProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const [failure, setFailure] = useState<Failure | null>(null);
   const [busy, setBusy] = useState(false);
   const submit = async (event: FormEvent<HTMLFormElement>): Promise<void> => {
@@ -43,15 +43,15 @@ export function UserDialog({user, close, done}: UserDialogProps): ReactNode {
     'user-exists': 'name',
     'unix-account-unfit': 'unix',
   });
-  const title = user === null ? say('users.add') : say('users.edit-of', {name: user.name});
+  const title = user === null ? t('users.add') : t('users.edit-of', {name: user.name});
   return (
     <Dialog title={title} close={close}>
       <form className="stack" onSubmit={(event) => void submit(event)} autoComplete="off" noValidate>
         {user === null && (
           <TextInput
             name="name"
-            label={say('users.name')}
-            description={say('users.name-rule')}
+            label={t('users.name')}
+            description={t('users.name-rule')}
             autoCapitalize="none"
             error={faults.at('name')}
             data-autofocus
@@ -59,21 +59,21 @@ export function UserDialog({user, close, done}: UserDialogProps): ReactNode {
         )}
         <TextInput
           name="displayName"
-          label={say('users.display')}
+          label={t('users.display')}
           defaultValue={user?.displayName ?? ''}
           error={faults.at('displayName')}
           maxLength={120}
         />
         <NativeSelect
           name="role"
-          label={say('users.role')}
+          label={t('users.role')}
           defaultValue={user?.role ?? 'user'}
-          data={roles.map((role) => ({value: role, label: say(`role.${role}`)}))}
+          data={roles.map((role) => ({value: role, label: t(`role.${role}`)}))}
         />
         <TextInput
           name="unix"
-          label={say('users.unix')}
-          description={say('users.unix-rule')}
+          label={t('users.unix')}
+          description={t('users.unix-rule')}
           defaultValue={user?.unix ?? ''}
           error={faults.at('unix')}
           autoCapitalize="none"
@@ -81,10 +81,10 @@ export function UserDialog({user, close, done}: UserDialogProps): ReactNode {
         {faults.rest !== null && <FailureNote failure={faults.rest} />}
         <Group justify="flex-end">
           <Button variant="default" onClick={close}>
-            {say('frame.cancel')}
+            {t('frame.cancel')}
           </Button>
           <Button type="submit" loading={busy}>
-            {say('frame.save')}
+            {t('frame.save')}
           </Button>
         </Group>
       </form>

@@ -11,13 +11,13 @@ import {changeUser, issueSetupCode, removeUser, resetPassword, userCommand} from
 import {FailureNote, Note} from '../../shared/kit/failure-note.tsx';
 import type {IssuedPassword} from '../../shared/session/one-time-password.tsx';
 import {useSession} from '../../shared/session/use-session.tsx';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import style from './user-orders.module.css';
 
 type UserOrdersProps = {readonly user: Account; readonly done: (given: IssuedPassword | null) => void};
 
 export function UserOrders({user, done}: UserOrdersProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {account, showOwnPassword} = useSession();
   const isSelf = account.id === user.id;
   const [failure, setFailure] = useState<Failure | null>(null);
@@ -47,23 +47,23 @@ export function UserOrders({user, done}: UserOrdersProps): ReactNode {
   };
   return (
     <div className={style['orders']}>
-      {said && <Note level="ok">{say('users.done')}</Note>}
+      {said && <Note level="ok">{t('users.done')}</Note>}
       {failure !== null && <FailureNote failure={failure} />}
       <Group gap="xs">
         <Button variant="default" size="xs" onClick={() => plain('unlock')}>
-          {say('users.unlock')}
+          {t('users.unlock')}
         </Button>
         <Button variant="default" size="xs" onClick={() => plain('sign-out')}>
-          {say('users.sign-out')}
+          {t('users.sign-out')}
         </Button>
         <Button variant="default" size="xs" onClick={() => setAsking('reset')}>
-          {say('users.reset')}
+          {t('users.reset')}
         </Button>
         <Button variant="default" size="xs" onClick={() => setAsking('reset-factor')}>
-          {say('users.reset-factor')}
+          {t('users.reset-factor')}
         </Button>
         <Button variant="default" size="xs" onClick={setupCode}>
-          {say('users.setup-code')}
+          {t('users.setup-code')}
         </Button>
         {!isSelf && (
           <>
@@ -72,23 +72,23 @@ export function UserOrders({user, done}: UserOrdersProps): ReactNode {
               size="xs"
               onClick={() => void carryOut(changeUser(user, {disabled: !user.disabled}), () => done(null))}
             >
-              {say(user.disabled ? 'users.enable' : 'users.disable')}
+              {t(user.disabled ? 'users.enable' : 'users.disable')}
             </Button>
             <Button variant="default" size="xs" onClick={() => setAsking('remove')}>
-              {say('users.remove')}
+              {t('users.remove')}
             </Button>
           </>
         )}
       </Group>
       {asking !== null && (
         <Note level="warning">
-          <p style={{margin: '0 0 0.6rem'}}>{say(`users.${asking}-ask`, {name: user.name})}</p>
+          <p style={{margin: '0 0 0.6rem'}}>{t(`users.${asking}-ask`, {name: user.name})}</p>
           <Group gap="xs">
             <Button variant="default" size="xs" onClick={() => setAsking(null)}>
-              {say('frame.cancel')}
+              {t('frame.cancel')}
             </Button>
             <Button color="red" size="xs" onClick={confirmed[asking]}>
-              {say(`users.${asking}`)}
+              {t(`users.${asking}`)}
             </Button>
           </Group>
         </Note>

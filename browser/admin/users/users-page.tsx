@@ -15,13 +15,13 @@ import {Panel} from '../../shared/kit/panel.tsx';
 import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {type IssuedPassword, OneTimePassword} from '../../shared/session/one-time-password.tsx';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import {UserDialog} from './user-dialog.tsx';
 
 type Open = {readonly kind: 'new'} | {readonly kind: 'edit'; readonly user: Account};
 
 export function UsersPage(): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const [query, setQuery] = useState('');
   const pages = useCursorPages({query});
   const [open, setOpen] = useState<Open | null>(null);
@@ -34,14 +34,14 @@ export function UsersPage(): ReactNode {
   };
   return (
     <>
-      <PageHead title={say('users.title')}>
-        <FilterField size="sm" label={say('users.filter')} value={query} change={setQuery} />
-        <Button onClick={() => setOpen({kind: 'new'})}>{say('users.add')}</Button>
+      <PageHead title={t('users.title')}>
+        <FilterField size="sm" label={t('users.filter')} value={query} change={setQuery} />
+        <Button onClick={() => setOpen({kind: 'new'})}>{t('users.add')}</Button>
       </PageHead>
       {given !== null && <OneTimePassword given={given} noted={() => setGiven(null)} />}
       <ResourceView resource={resource}>
         {({users, next}) => (
-          <Panel title={say('users.title')} flush aside={pages.buttons(next)}>
+          <Panel title={t('users.title')} flush aside={pages.buttons(next)}>
             <UserTable users={users} edit={(user) => setOpen({kind: 'edit', user})} />
           </Panel>
         )}
@@ -60,29 +60,29 @@ function UserTable({
   readonly users: readonly ListedUser[];
   readonly edit: (user: Account) => void;
 }): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const columns: readonly Column<ListedUser>[] = [
-    {title: say('users.name'), cell: (user) => <UserName user={user} />},
-    {title: say('users.role'), cell: ({role}) => say(`role.${role}`)},
-    {title: say('users.unix'), cell: ({unix}) => unix ?? '–'},
-    {title: say('users.state'), cell: (user) => <UserState user={user} />},
-    {title: say('factor.title'), cell: ({secondFactor}) => say(secondFactor ? 'choice.on' : 'choice.off')},
+    {title: t('users.name'), cell: (user) => <UserName user={user} />},
+    {title: t('users.role'), cell: ({role}) => t(`role.${role}`)},
+    {title: t('users.unix'), cell: ({unix}) => unix ?? '–'},
+    {title: t('users.state'), cell: (user) => <UserState user={user} />},
+    {title: t('factor.title'), cell: ({secondFactor}) => t(secondFactor ? 'choice.on' : 'choice.off')},
     {
-      title: say('users.last'),
+      title: t('users.last'),
       nowrap: true,
-      cell: ({lastLoginAt}) => (lastLoginAt === null ? say('frame.never') : momentText(lastLoginAt)),
+      cell: ({lastLoginAt}) => (lastLoginAt === null ? t('frame.never') : momentText(lastLoginAt)),
     },
     {
-      title: say('actions.title'),
+      title: t('actions.title'),
       buttons: true,
       cell: (user) => (
         <Button
           variant="default"
           size="compact-xs"
           onClick={() => edit(user)}
-          aria-label={say('users.edit-of', {name: user.name})}
+          aria-label={t('users.edit-of', {name: user.name})}
         >
-          {say('users.edit')}
+          {t('users.edit')}
         </Button>
       ),
     },
@@ -100,10 +100,10 @@ function UserName({user: {name, displayName}}: {readonly user: Account}): ReactN
 }
 
 function UserState({user}: {readonly user: ListedUser}): ReactNode {
-  const say = useSay();
-  if (user.disabled) return <LevelMark level="none" word={say('users.disabled')} />;
-  if (user.locked === true) return <LevelMark level="critical" word={say('users.locked')} />;
+  const t = useTranslate();
+  if (user.disabled) return <LevelMark level="none" word={t('users.disabled')} />;
+  if (user.locked === true) return <LevelMark level="critical" word={t('users.locked')} />;
   if (user.locked === null) return <LevelMark level="unknown" />;
-  if (user.mustChange) return <LevelMark level="warning" word={say('users.must-change')} />;
-  return <LevelMark level="ok" word={say('users.active')} />;
+  if (user.mustChange) return <LevelMark level="warning" word={t('users.must-change')} />;
+  return <LevelMark level="ok" word={t('users.active')} />;
 }

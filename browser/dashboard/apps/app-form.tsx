@@ -15,7 +15,7 @@ import {Panel} from '../../shared/kit/panel.tsx';
 import {RawText} from '../../shared/kit/raw-text.tsx';
 import {Link, useRoute} from '../../shared/route/router.tsx';
 import {useSession} from '../../shared/session/use-session.tsx';
-import {useSay, useWords} from '../../shared/words/use-words.tsx';
+import {useTranslate, useWords} from '../../shared/words/use-words.tsx';
 import {FileChooser} from '../files/file-chooser.tsx';
 import {runUpload} from '../files/run-upload.ts';
 import {SubmissionFailure, useSubmission} from '../submit/use-submission.tsx';
@@ -28,7 +28,7 @@ export function lacksOf({partitions, slurm}: App, partition: string): string {
 }
 
 export function AppForm({app, catalogue}: {readonly app: App; readonly catalogue: Catalogue}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {go} = useRoute();
   const {account} = useSession();
   const {busy, failure, submit: order} = useSubmission();
@@ -46,7 +46,7 @@ export function AppForm({app, catalogue}: {readonly app: App; readonly catalogue
   };
   return (
     <SimpleGrid cols={{base: 1, md: 2}} style={{alignItems: 'start'}}>
-      <Panel title={say('submit.options')}>
+      <Panel title={t('submit.options')}>
         <form onSubmit={submit} onChange={() => setChecked(false)} noValidate>
           <Stack gap="sm">
             {Object.entries(app.fields).map(([name, field]) => (
@@ -62,21 +62,21 @@ export function AppForm({app, catalogue}: {readonly app: App; readonly catalogue
             ))}
             {app.partitions.length > 1 && (
               <NativeSelect
-                label={say('submit.field.partition')}
+                label={t('submit.field.partition')}
                 value={partition}
                 onChange={(event) => setPartition(event.currentTarget.value)}
                 data={[
-                  {value: '', label: app.slurm['partition'] ?? say('submit.partition-default')},
+                  {value: '', label: app.slurm['partition'] ?? t('submit.partition-default')},
                   ...app.partitions.map(({name}) => name),
                 ]}
               />
             )}
-            {lacks !== '' && <Note level="warning">{say('apps.lacks', {lacks})}</Note>}
+            {lacks !== '' && <Note level="warning">{t('apps.lacks', {lacks})}</Note>}
             <SubmissionFailure failure={faults.rest} />
-            {checked && failure === null && <Note level="ok">{say('apps.checked')}</Note>}
+            {checked && failure === null && <Note level="ok">{t('apps.checked')}</Note>}
             <Group>
               <Button type="submit" loading={busy} disabled={lacks !== ''}>
-                {say('apps.start')}
+                {t('apps.start')}
               </Button>
               {app.serve === null && (
                 <Button
@@ -84,7 +84,7 @@ export function AppForm({app, catalogue}: {readonly app: App; readonly catalogue
                   disabled={busy}
                   onClick={() => void order(launchApp(app, {values, partition}, true), () => setChecked(true))}
                 >
-                  {say('apps.check')}
+                  {t('apps.check')}
                 </Button>
               )}
             </Group>
@@ -93,18 +93,18 @@ export function AppForm({app, catalogue}: {readonly app: App; readonly catalogue
       </Panel>
       {app.serve === null && (
         <Panel
-          title={say('submit.script')}
+          title={t('submit.script')}
           aside={
             <Link to={`apps/template/${app.id}`}>
-              {say(app.owner === account.unix ? 'template.edit' : 'template.copy')}
+              {t(app.owner === account.unix ? 'template.edit' : 'template.copy')}
             </Link>
           }
         >
           {app.owner !== null && app.owner !== account.unix && (
-            <Note level="info">{say('apps.foreign', {owner: app.owner})}</Note>
+            <Note level="info">{t('apps.foreign', {owner: app.owner})}</Note>
           )}
           <Stack gap="xs">
-            {preview.options !== '' && <RawText title={`${app.id}: ${say('submit.options')}`} text={preview.options} />}
+            {preview.options !== '' && <RawText title={`${app.id}: ${t('submit.options')}`} text={preview.options} />}
             <RawText title={app.id} text={preview.script} tall />
           </Stack>
         </Panel>
@@ -123,7 +123,7 @@ type FieldInputProps = {
 };
 
 function FieldInput({name, field, catalogue, value, error, change}: FieldInputProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {language} = useWords();
   const {type, min, max, optional} = field;
   const common = {
@@ -138,7 +138,7 @@ function FieldInput({name, field, catalogue, value, error, change}: FieldInputPr
   if (type === 'choice' || type === 'image')
     return (
       (choices.length > 0 || !optional) && (
-        <NativeSelect {...common} data={[{value: '', label: say('apps.none')}, ...choices]} />
+        <NativeSelect {...common} data={[{value: '', label: t('apps.none')}, ...choices]} />
       )
     );
   return (
@@ -157,7 +157,7 @@ function FieldInput({name, field, catalogue, value, error, change}: FieldInputPr
 
 /** Uploads each file to a new directory, so that a pending job keeps its input. */
 function InputUpload({home, placed}: {readonly home: string; readonly placed: (path: string) => void}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const [percent, setPercent] = useState<number | null>(null);
   const [failure, setFailure] = useState<Failure | null>(null);
   const over = (why: Failure | null): void => {
@@ -190,12 +190,12 @@ function InputUpload({home, placed}: {readonly home: string; readonly placed: (p
         <FileButton onChange={(file) => file && void send(file)}>
           {(props) => (
             <Button {...props} variant="default" size="xs">
-              {say('apps.upload')}
+              {t('apps.upload')}
             </Button>
           )}
         </FileButton>
       ) : (
-        <Progress value={percent} aria-label={say('apps.upload')} />
+        <Progress value={percent} aria-label={t('apps.upload')} />
       )}
       {failure !== null && <FailureNote failure={failure} />}
     </div>

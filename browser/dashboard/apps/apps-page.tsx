@@ -13,7 +13,7 @@ import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {Link, useRoute} from '../../shared/route/router.tsx';
 import {useSession} from '../../shared/session/use-session.tsx';
-import {useSay, useWords} from '../../shared/words/use-words.tsx';
+import {useTranslate, useWords} from '../../shared/words/use-words.tsx';
 import {AppForm, lacksOf} from './app-form.tsx';
 import style from './apps.module.css';
 import {SessionList} from './session-list.tsx';
@@ -23,34 +23,34 @@ import {Viewer} from './viewer.tsx';
 const icons = {vnc: IconDeviceDesktop, http: IconNotebook, terminal: IconTerminal2, job: IconTemplate};
 
 export function AppsPage({words: [page, id]}: {readonly words: readonly string[]}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {account} = useSession();
   if (account.unix === null)
     return (
       <>
-        <PageHead title={say('apps.title')} />
-        <Note level="warning">{say('profile.no-unix')}</Note>
+        <PageHead title={t('apps.title')} />
+        <Note level="warning">{t('profile.no-unix')}</Note>
       </>
     );
   return page === 'session' ? <Viewer id={id ?? ''} /> : <WithCatalogue key={`${page} ${id}`} page={page} id={id} />;
 }
 
 function WithCatalogue({page, id}: {readonly page: string | undefined; readonly id: string | undefined}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {language} = useWords();
   const resource = useResource(listApps());
   const app = resource.value?.apps.find((each) => each.id === id);
   const body = (catalogue: Catalogue | null): ReactNode => {
     if (catalogue === null || (id !== undefined && app === undefined))
-      return <Note level="warning">{say('apps.unknown')}</Note>;
+      return <Note level="warning">{t('apps.unknown')}</Note>;
     if (page === 'template') return <TemplateEditor catalogue={catalogue} app={app} />;
     return app === undefined ? <Overview catalogue={catalogue} /> : <AppForm catalogue={catalogue} app={app} />;
   };
   return (
     <>
-      <PageHead title={app?.title[language] ?? say(page === 'template' ? 'template.new' : 'apps.title')} />
+      <PageHead title={app?.title[language] ?? t(page === 'template' ? 'template.new' : 'apps.title')} />
       {resource.at !== null && resource.value === null ? (
-        <Note level="info">{say('apps.off')}</Note>
+        <Note level="info">{t('apps.off')}</Note>
       ) : (
         <ResourceView resource={resource}>{body}</ResourceView>
       )}
@@ -59,29 +59,29 @@ function WithCatalogue({page, id}: {readonly page: string | undefined; readonly 
 }
 
 function Overview({catalogue: {apps, broken}}: {readonly catalogue: Catalogue}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {go} = useRoute();
   const templates = apps.filter(({serve}) => serve === null);
   return (
     <div className="stack">
       <SessionList apps={apps} />
-      <Panel title={say('apps.offered')}>
+      <Panel title={t('apps.offered')}>
         <Tiles apps={apps.filter(({serve}) => serve !== null)} />
       </Panel>
       <Panel
-        title={say('apps.templates')}
+        title={t('apps.templates')}
         flush={templates.length === 0}
         aside={
           <Button variant="default" size="xs" onClick={() => go('apps/template')}>
-            {say('template.new')}
+            {t('template.new')}
           </Button>
         }
       >
-        {templates.length === 0 ? <EmptyState>{say('apps.no-templates')}</EmptyState> : <Tiles apps={templates} />}
+        {templates.length === 0 ? <EmptyState>{t('apps.no-templates')}</EmptyState> : <Tiles apps={templates} />}
       </Panel>
       {broken.map((each) => (
         <Note key={each.file} level="warning">
-          {say('apps.broken', each)}
+          {t('apps.broken', each)}
         </Note>
       ))}
     </div>
@@ -89,7 +89,7 @@ function Overview({catalogue: {apps, broken}}: {readonly catalogue: Catalogue}):
 }
 
 function Tiles({apps}: {readonly apps: readonly App[]}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {language} = useWords();
   return (
     <div className={style['tiles']}>
@@ -101,11 +101,11 @@ function Tiles({apps}: {readonly apps: readonly App[]}): ReactNode {
             <strong>{app.title[language]}</strong>
             {app.owner !== null && (
               <span className="quiet">
-                {say('apps.by', {owner: app.owner})}
+                {t('apps.by', {owner: app.owner})}
                 {app.group !== null && ` · ${app.group}`}
               </span>
             )}
-            {lacks !== '' && <span className="quiet">{say('apps.lacks', {lacks})}</span>}
+            {lacks !== '' && <span className="quiet">{t('apps.lacks', {lacks})}</span>}
           </Link>
         );
       })}

@@ -5,7 +5,7 @@ import Rfb from '@novnc/novnc';
 import type {KeyboardEvent, ReactNode} from 'react';
 import {useEffect, useRef, useState} from 'react';
 import {pressedKey} from '../../shared/frame/pressed-key.ts';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import style from './apps.module.css';
 import type {ScreenProps} from './session-link.ts';
 import {keepLinked} from './session-link.ts';
@@ -14,7 +14,7 @@ import {keepLinked} from './session-link.ts';
 const hangulKey = 0xff31;
 
 export function DesktopScreen({id, tell}: ScreenProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const place = useRef<HTMLDivElement>(null);
   const desktop = useRef<Rfb>(null);
   const [clipboard, setClipboard] = useState('');
@@ -77,14 +77,14 @@ export function DesktopScreen({id, tell}: ScreenProps): ReactNode {
             desktop.current?.focus();
           }}
         >
-          {say('viewer.hangul')}
+          {t('viewer.hangul')}
         </Button>
         <Textarea
           size="xs"
           rows={1}
           flex={1}
-          aria-label={say('viewer.clipboard')}
-          placeholder={say('viewer.clipboard')}
+          aria-label={t('viewer.clipboard')}
+          placeholder={t('viewer.clipboard')}
           value={clipboard}
           onChange={({currentTarget: {value}}) => {
             setClipboard(value);

@@ -20,7 +20,7 @@ import {useMutation} from '../../shared/resource/use-mutation.ts';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {useSession} from '../../shared/session/use-session.tsx';
 import type {TextId} from '../../shared/words/catalogue.ts';
-import {useSay, useTimeWords, useWords} from '../../shared/words/use-words.tsx';
+import {useTimeWords, useTranslate, useWords} from '../../shared/words/use-words.tsx';
 import style from './apps.module.css';
 
 const levels = {
@@ -43,18 +43,18 @@ export function keepSignedIn(): void {
 }
 
 export function SessionList({apps}: {readonly apps: readonly App[]}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const [seconds, setSeconds] = useState(2);
   const resource = useResource(listSessions(), seconds);
   const states = resource.value?.map(({state}) => state) ?? [];
   const wanted = states.includes('starting') ? 1 : states.includes('waiting') ? 3 : 15;
   if (wanted !== seconds) setSeconds(wanted);
   return (
-    <Panel title={say('apps.sessions')} flush>
+    <Panel title={t('apps.sessions')} flush>
       <ResourceView resource={resource} lines={2}>
         {(sessions) =>
           sessions.length === 0 ? (
-            <EmptyState>{say('apps.no-sessions')}</EmptyState>
+            <EmptyState>{t('apps.no-sessions')}</EmptyState>
           ) : (
             sessions.map((session) => (
               <SessionRow
@@ -77,7 +77,7 @@ type Seen = {readonly session: AppSession; readonly at: number | null};
 
 export function SessionFacts({session, at}: Seen): ReactNode {
   const time = useTimeWords();
-  const say = useSay();
+  const t = useTranslate();
   const {language} = useWords();
   const now = useSecond();
   const {job, host, state} = session;
@@ -87,9 +87,9 @@ export function SessionFacts({session, at}: Seen): ReactNode {
       ? [
           job?.reason && waitingReason(job.reason, language),
           job?.startedAt &&
-            say('apps.expected', {time: formatMoment(job.startedAt, Date.now(), localOffset(job.startedAt))}),
+            t('apps.expected', {time: formatMoment(job.startedAt, Date.now(), localOffset(job.startedAt))}),
         ]
-      : [host, job?.timeLimitSeconds && say('apps.left', {time: time.duration(Math.max(0, leftMs))})];
+      : [host, job?.timeLimitSeconds && t('apps.left', {time: time.duration(Math.max(0, leftMs))})];
   return !isSessionOver(session) && <span className="quiet">{facts.filter(Boolean).join(' · ')}</span>;
 }
 
@@ -99,7 +99,7 @@ function SessionRow({
   at,
   done,
 }: Seen & {readonly app: App | undefined; readonly done: () => void}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {language} = useWords();
   const {busy, failure, order} = useMutation();
   const {id, state, serve, job} = session;
@@ -118,7 +118,7 @@ function SessionRow({
   }, [hasPages]);
   const button = (text: TextId, request: ApiRequest<unknown>) => (
     <Button variant="default" size="xs" disabled={busy} onClick={() => void order(request, done)}>
-      {say(text)}
+      {t(text)}
     </Button>
   );
   // The viewer needs a full page load, because it has a different Content Security Policy.
@@ -130,14 +130,14 @@ function SessionRow({
         <strong>{session.title[language]}</strong>
         <LevelMark
           level={isStopping ? 'info' : levels[state]}
-          word={say(isStopping ? 'session.stopping' : `apps.state.${state}`)}
+          word={t(isStopping ? 'session.stopping' : `apps.state.${state}`)}
         />
         <SessionFacts session={session} at={at} />
-        {state === 'failed' && <a href={contentHref(session.log)}>{say('apps.log')}</a>}
+        {state === 'failed' && <a href={contentHref(session.log)}>{t('apps.log')}</a>}
         <Group gap="xs" ml="auto">
           {state === 'running' && !isStopping && (
             <Button component="a" size="xs" {...link}>
-              {say('apps.open')}
+              {t('apps.open')}
             </Button>
           )}
           {canExtend && button('apps.extend', extendSession(id, 60))}
@@ -145,11 +145,11 @@ function SessionRow({
           {isSessionOver(session) ? (
             button('apps.forget', endSession(id))
           ) : (
-            <ConfirmButton label={say('apps.end')} question={say('apps.end-ask')} confirmed={stop} />
+            <ConfirmButton label={t('apps.end')} question={t('apps.end-ask')} confirmed={stop} />
           )}
         </Group>
       </Group>
-      {hasPages && <span className="quiet">{say('apps.keep-open')}</span>}
+      {hasPages && <span className="quiet">{t('apps.keep-open')}</span>}
       {failure !== null && <FailureNote failure={failure} />}
     </article>
   );

@@ -24,7 +24,7 @@ import {useMutation} from '../../shared/resource/use-mutation.ts';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {useRoute} from '../../shared/route/router.tsx';
 import {useSession} from '../../shared/session/use-session.tsx';
-import {useSay, useWords} from '../../shared/words/use-words.tsx';
+import {useTranslate, useWords} from '../../shared/words/use-words.tsx';
 import {DraftNotes} from '../submit/draft-notes.tsx';
 import {OptionFields, trimmed} from '../submit/option-fields.tsx';
 import {ScriptField} from '../submit/script-field.tsx';
@@ -83,7 +83,7 @@ function fieldIn(typed: (name: string) => string, {key, field}: Row): readonly [
 }
 
 function Editor({catalogue, app, first}: EditorProps & {readonly first: Template}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {language} = useWords();
   const {go} = useRoute();
   const own = useSession().account.unix === app?.owner ? app : undefined;
@@ -99,8 +99,7 @@ function Editor({catalogue, app, first}: EditorProps & {readonly first: Template
   const faults = fieldFaults(failure, [...formFields, 'licenses', 'script', ...rowParts], {'script-syntax': 'script'});
   const rowFault = (index: number, part: string): string | undefined => {
     const name = names[index] ?? '';
-    if (part === 'name')
-      return names.indexOf(name) < index && name !== '' ? say('submit.duplicate-variable') : undefined;
+    if (part === 'name') return names.indexOf(name) < index && name !== '' ? t('submit.duplicate-variable') : undefined;
     return concerns(failure, `fields.${name}.${part}`) ? faults.at(part) : undefined;
   };
   const save = (event: FormEvent<HTMLFormElement>): void => {
@@ -123,14 +122,14 @@ function Editor({catalogue, app, first}: EditorProps & {readonly first: Template
   return (
     <form onSubmit={save} className="stack">
       <SimpleGrid cols={{base: 1, md: 2}}>
-        <Panel title={say('submit.script')}>
+        <Panel title={t('submit.script')}>
           <ScriptField script={script} fault={faults.at('script') ?? null} change={setScript} />
         </Panel>
-        <Panel title={say('submit.options')}>
+        <Panel title={t('submit.options')}>
           <Stack gap="sm">
             <TextInput
               name="title"
-              label={say('template.title')}
+              label={t('template.title')}
               defaultValue={first.title[language]}
               maxLength={120}
               required
@@ -138,29 +137,29 @@ function Editor({catalogue, app, first}: EditorProps & {readonly first: Template
             <OptionFields fields={slurm} script={script} change={setSlurm} faultAt={faults.at} />
             <TextInput
               name="licenses"
-              label={say('template.licenses')}
+              label={t('template.licenses')}
               defaultValue={first.slurm['licenses']}
               placeholder="ansys:2"
               error={faults.at('licenses')}
             />
             <NativeSelect
               name="group"
-              label={say('template.group')}
+              label={t('template.group')}
               defaultValue={own?.group ?? ''}
-              data={[{value: '', label: say('apps.none')}, ...catalogue.groups]}
+              data={[{value: '', label: t('apps.none')}, ...catalogue.groups]}
             />
           </Stack>
         </Panel>
       </SimpleGrid>
       <Panel
-        title={say('template.fields')}
+        title={t('template.fields')}
         aside={
           <Button variant="default" size="xs" onClick={() => setRows([...rows, {key: crypto.randomUUID()}])}>
-            {say('template.add')}
+            {t('template.add')}
           </Button>
         }
       >
-        <span className="quiet">{say('template.fields-rule')}</span>
+        <span className="quiet">{t('template.fields-rule')}</span>
         {rows.map((row, index) => (
           <FieldRow
             key={row.key}
@@ -176,12 +175,12 @@ function Editor({catalogue, app, first}: EditorProps & {readonly first: Template
       {faults.rest !== null && <FailureNote failure={faults.rest} />}
       <Group justify="space-between">
         <Button type="submit" loading={busy}>
-          {say('template.save')}
+          {t('template.save')}
         </Button>
         {own !== undefined && (
           <ConfirmButton
-            label={say('template.delete')}
-            question={say('template.delete-ask')}
+            label={t('template.delete')}
+            question={t('template.delete-ask')}
             confirmed={() => void order(removeTemplate(id), () => go('apps'))}
           />
         )}
@@ -197,13 +196,13 @@ type FieldRowProps = {
 };
 
 function FieldRow({row: {key, name, field}, faultAt, remove}: FieldRowProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {language} = useWords();
   const [type, setType] = useState<string>(field?.type ?? 'text');
   const part = (
     which: 'name' | 'label' | 'type' | 'default' | 'min' | 'max' | 'choices',
     defaultValue: string | number = '',
-  ) => ({name: `${key}.${which}`, label: say(`template.${which}`), defaultValue, error: faultAt(which), w: 150});
+  ) => ({name: `${key}.${which}`, label: t(`template.${which}`), defaultValue, error: faultAt(which), w: 150});
   return (
     <Group align="start" mt="xs" gap="xs">
       <TextInput {...part('name', name)} pattern="[a-z][a-z0-9_]{0,31}" title="a-z 0-9 _" required />
@@ -211,7 +210,7 @@ function FieldRow({row: {key, name, field}, faultAt, remove}: FieldRowProps): Re
       <NativeSelect
         {...part('type', type)}
         onChange={(event) => setType(event.currentTarget.value)}
-        data={fieldTypes.map((value) => ({value, label: say(`template.type.${value}`)}))}
+        data={fieldTypes.map((value) => ({value, label: t(`template.type.${value}`)}))}
       />
       <TextInput {...part('default', field?.default)} />
       {type === 'number' &&
@@ -220,7 +219,7 @@ function FieldRow({row: {key, name, field}, faultAt, remove}: FieldRowProps): Re
         ))}
       {type === 'choice' && <TextInput {...part('choices', field?.choices?.join(', '))} required />}
       <Button variant="default" mt="1.35rem" onClick={remove}>
-        {say('template.delete')}
+        {t('template.delete')}
       </Button>
     </Group>
   );

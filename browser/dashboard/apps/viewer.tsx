@@ -8,7 +8,7 @@ import {Note} from '../../shared/kit/failure-note.tsx';
 import {LevelMark} from '../../shared/kit/level-mark.tsx';
 import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
-import {useSay, useWords} from '../../shared/words/use-words.tsx';
+import {useTranslate, useWords} from '../../shared/words/use-words.tsx';
 import style from './apps.module.css';
 import type {LinkState} from './session-link.ts';
 import {keepSignedIn, SessionFacts} from './session-list.tsx';
@@ -17,7 +17,7 @@ const Desktop = lazy(async () => ({default: (await import('./desktop-screen.tsx'
 const Shell = lazy(async () => ({default: (await import('./terminal-screen.tsx')).TerminalScreen}));
 
 export function Viewer({id}: {readonly id: string}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {language} = useWords();
   const [link, setLink] = useState<LinkState>('connecting');
   // This polls rarely while connected, because each request keeps a helper running on the controller.
@@ -34,13 +34,13 @@ export function Viewer({id}: {readonly id: string}): ReactNode {
   return (
     <div className={style['viewer']} role="dialog" aria-modal aria-label={title}>
       <Group gap="sm" className={style['bar'] ?? ''}>
-        <a href="/apps">‹ {say('apps.title')}</a>
+        <a href="/apps">‹ {t('apps.title')}</a>
         <strong>{title}</strong>
         {goesOn && (
           <span role="status">
             <LevelMark
               level={link === 'connected' ? 'ok' : 'warning'}
-              word={say(link === 'connected' ? 'viewer.connected' : 'viewer.connecting')}
+              word={t(link === 'connected' ? 'viewer.connected' : 'viewer.connecting')}
             />
           </span>
         )}
@@ -56,7 +56,7 @@ export function Viewer({id}: {readonly id: string}): ReactNode {
                 : document.exitFullscreen())
             }
           >
-            {say('viewer.full')}
+            {t('viewer.full')}
           </Button>
         )}
       </Group>
@@ -66,7 +66,7 @@ export function Viewer({id}: {readonly id: string}): ReactNode {
         </Suspense>
       ) : (
         <ResourceView resource={resource}>
-          {() => <Note level="info">{say(`apps.state.${session?.state ?? 'ended'}`)}</Note>}
+          {() => <Note level="info">{t(`apps.state.${session?.state ?? 'ended'}`)}</Note>}
         </ResourceView>
       )}
     </div>

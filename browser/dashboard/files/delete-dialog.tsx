@@ -5,19 +5,19 @@ import type {ReactNode} from 'react';
 import {useState} from 'react';
 import {deleteEntry} from '../../shared/api/files.ts';
 import {Dialog} from '../../shared/kit/dialog.tsx';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import {EntryName} from './entry-name.tsx';
 import {type EntriesDialogProps, useEachEntry, useSubject} from './use-each-entry.tsx';
 
 export function DeleteDialog(props: EntriesDialogProps): ReactNode {
   const {entries, close} = props;
-  const say = useSay();
+  const t = useTranslate();
   const name = useSubject(entries);
   const [isPermanent, setPermanent] = useState(false);
   const {busy, failureNote, forEach} = useEachEntry(props);
   return (
-    <Dialog title={say('files.delete')} close={close}>
-      <p>{say(isPermanent ? 'files.delete-ask' : 'files.trash-ask', {name})}</p>
+    <Dialog title={t('files.delete')} close={close}>
+      <p>{t(isPermanent ? 'files.delete-ask' : 'files.trash-ask', {name})}</p>
       {/* This distinguishes names that look identical. */}
       {name !== name.normalize('NFC') && (
         <p>
@@ -25,17 +25,17 @@ export function DeleteDialog(props: EntriesDialogProps): ReactNode {
         </p>
       )}
       <Checkbox
-        label={say('trash.purge')}
+        label={t('trash.purge')}
         checked={isPermanent}
         onChange={(event) => setPermanent(event.currentTarget.checked)}
       />
       {failureNote}
       <Group justify="flex-end" mt="lg">
         <Button variant="default" onClick={close} data-autofocus>
-          {say('files.keep')}
+          {t('files.keep')}
         </Button>
         <Button color="red" loading={busy} onClick={() => void forEach(({path}) => deleteEntry(path, isPermanent))}>
-          {say('files.delete')}
+          {t('files.delete')}
         </Button>
       </Group>
     </Dialog>

@@ -7,7 +7,7 @@ import {archiveStemOf} from '../../../src/base/core/web/file-types.ts';
 import {findFreePath, inFolder, moveEntry, nameOf, parentOf} from '../../shared/api/files.ts';
 import {Dialog} from '../../shared/kit/dialog.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import {FileChooser} from './file-chooser.tsx';
 import {addTask} from './task-list.ts';
 import {type EntriesDialogProps, useEachEntry, useSubject} from './use-each-entry.tsx';
@@ -16,7 +16,7 @@ type DestinationProps = EntriesDialogProps & {readonly what: 'move' | 'copy' | '
 
 export function DestinationDialog(props: DestinationProps): ReactNode {
   const {what, entries, close} = props;
-  const say = useSay();
+  const t = useTranslate();
   const subject = useSubject(entries);
   const {busy, failureNote, forEach} = useEachEntry(props);
   const paths = entries.map(({path}) => path);
@@ -37,11 +37,11 @@ export function DestinationDialog(props: DestinationProps): ReactNode {
   };
   const isUnchanged = what === 'move' && [nameOf(first), first].includes(shown.trim());
   return (
-    <Dialog title={say(`files.${what}-of`, {name: subject})} size="lg" close={close}>
+    <Dialog title={t(`files.${what}-of`, {name: subject})} size="lg" close={close}>
       <form onSubmit={submit}>
         <TextInput
-          label={say(needsFolder ? 'files.to-folder' : 'files.move-to')}
-          description={say('files.move-rule')}
+          label={t(needsFolder ? 'files.to-folder' : 'files.move-to')}
+          description={t('files.move-rule')}
           value={shown}
           onChange={(event) => setTyped(event.currentTarget.value)}
           onFocus={selectStem}
@@ -52,10 +52,10 @@ export function DestinationDialog(props: DestinationProps): ReactNode {
         {failureNote}
         <Group justify="flex-end" mt="lg">
           <Button variant="default" onClick={close}>
-            {say('frame.cancel')}
+            {t('frame.cancel')}
           </Button>
           <Button type="submit" loading={busy} disabled={shown.trim() === '' || isUnchanged}>
-            {say(`files.${what}`)}
+            {t(`files.${what}`)}
           </Button>
         </Group>
       </form>

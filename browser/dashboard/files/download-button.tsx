@@ -9,7 +9,7 @@ import {callApi} from '../../shared/api/call-api.ts';
 import {type Failure, ownFailure} from '../../shared/api/failure.ts';
 import {archiveOf} from '../../shared/api/file-contents.ts';
 import {checkReadable, contentHref, type Entry, nameOf, parentOf} from '../../shared/api/files.ts';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import {useSubject} from './use-each-entry.tsx';
 
 /** nginx accepts a request line of 8 KiB. */
@@ -22,7 +22,7 @@ type DownloadButtonProps = {
 };
 
 export function DownloadButton({entries, isIcon = false, refused}: DownloadButtonProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const name = useSubject(entries);
   const [busy, setBusy] = useState(false);
   const {href, check} = downloadOf(entries);
@@ -30,7 +30,7 @@ export function DownloadButton({entries, isIcon = false, refused}: DownloadButto
     // The synthetic click below and clicks that open a new window are left to the browser.
     if (!event.isTrusted || event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
-    if (href.length > maxHrefLength) return refused(ownFailure('names-too-long', say('files.too-many-names')));
+    if (href.length > maxHrefLength) return refused(ownFailure('names-too-long', t('files.too-many-names')));
     const link = event.currentTarget;
     setBusy(true);
     const response = await callApi(check);
@@ -44,14 +44,14 @@ export function DownloadButton({entries, isIcon = false, refused}: DownloadButto
     'data-loading': busy || undefined,
     onClick: (event: MouseEvent<HTMLAnchorElement>) => void download(event),
   };
-  const label = say('files.download');
+  const label = t('files.download');
   return isIcon ? (
     <ActionIcon
       component="a"
       {...link}
       variant="subtle"
       color="gray"
-      aria-label={say('files.download-of', {name})}
+      aria-label={t('files.download-of', {name})}
       title={label}
     >
       <IconDownload size={16} aria-hidden />

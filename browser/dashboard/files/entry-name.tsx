@@ -2,7 +2,7 @@
 // never look the same.
 
 import type {ReactNode} from 'react';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import style from './entry-name.module.css';
 
 /**
@@ -12,7 +12,7 @@ import style from './entry-name.module.css';
 const unseen = /([\p{Cc}\p{Zl}\p{Zp}]|(?!\u200c|\u200d)\p{Cf}|(?! )\p{Zs}|^ +| +$)/u;
 
 export function EntryName({name}: {readonly name: string}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const parts = name.split(unseen);
   return (
     <>
@@ -20,8 +20,8 @@ export function EntryName({name}: {readonly name: string}): ReactNode {
         index % 2 === 0 ? part : <code key={`${index}-${part}`}>{[...part].map(codeOf).join('')}</code>,
       )}
       {name !== name.normalize('NFC') && (
-        <span className={style['mark']} title={say('files.decomposed-why')}>
-          {say('files.decomposed')}
+        <span className={style['mark']} title={t('files.decomposed-why')}>
+          {t('files.decomposed')}
         </span>
       )}
     </>

@@ -19,7 +19,7 @@ import {momentText} from '../../shared/jobs/job-table.tsx';
 import {FailureNote} from '../../shared/kit/failure-note.tsx';
 import {Link} from '../../shared/route/router.tsx';
 import type {TextId} from '../../shared/words/catalogue.ts';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import {DeleteDialog} from './delete-dialog.tsx';
 import {DestinationDialog} from './destination-dialog.tsx';
 import {DownloadButton} from './download-button.tsx';
@@ -39,7 +39,7 @@ type EntryTableProps = {
 };
 
 export function EntryTable({entries, sorting, changed}: EntryTableProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const [doing, setDoing] = useState<PendingDialog | null>(null);
   const [refused, setRefused] = useState<Failure | null>(null);
   const [paths, select] = useState<readonly string[]>([]);
@@ -64,7 +64,7 @@ export function EntryTable({entries, sorting, changed}: EntryTableProps): ReactN
               <th scope="col" className={style['select']}>
                 <Checkbox
                   size="xs"
-                  aria-label={say('files.select-all')}
+                  aria-label={t('files.select-all')}
                   checked={selected.length > 0 && selected.length === selectable.length}
                   indeterminate={selected.length > 0 && selected.length < selectable.length}
                   onChange={({currentTarget}) => select(currentTarget.checked ? selectable.map(({path}) => path) : [])}
@@ -74,17 +74,17 @@ export function EntryTable({entries, sorting, changed}: EntryTableProps): ReactN
             {sortKeys.map((sort) =>
               sorting === null ? (
                 <th key={sort} scope="col" className={headStyle[sort]}>
-                  {say(`files.${sort}`)}
+                  {t(`files.${sort}`)}
                 </th>
               ) : (
                 <SortHead key={sort} sort={sort} {...sorting} />
               ),
             )}
             <th scope="col" className={style['wide']}>
-              {say('files.mode')}
+              {t('files.mode')}
             </th>
             <th scope="col">
-              <span className="visually-hidden">{say('actions.title')}</span>
+              <span className="visually-hidden">{t('actions.title')}</span>
             </th>
           </tr>
         </thead>
@@ -95,7 +95,7 @@ export function EntryTable({entries, sorting, changed}: EntryTableProps): ReactN
                 <td className={style['select']}>
                   <Checkbox
                     size="xs"
-                    aria-label={say('files.select-of', {name: entry.name})}
+                    aria-label={t('files.select-of', {name: entry.name})}
                     disabled={!entry.addressable}
                     checked={selected.includes(entry)}
                     onChange={({currentTarget}) =>
@@ -137,7 +137,7 @@ const headStyle = {name: '', size: 'end', modified: style['wide'] ?? ''} as cons
 
 /** Clicking the sorted column again reverses the order. */
 function SortHead({sort, view, order}: SortHeadProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const isSorted = view.sort === sort;
   const Arrow = isSorted && view.descending ? IconArrowDown : IconArrowUp;
   const turn = (): void => order(sort, isSorted ? !view.descending : sort !== 'name');
@@ -148,7 +148,7 @@ function SortHead({sort, view, order}: SortHeadProps): ReactNode {
       aria-sort={isSorted ? (view.descending ? 'descending' : 'ascending') : undefined}
     >
       <button type="button" className={style['sort']} onClick={turn}>
-        {say(`files.${sort}`)}
+        {t(`files.${sort}`)}
         {isSorted && <Arrow size={13} aria-hidden />}
       </button>
     </th>
@@ -164,7 +164,7 @@ type EntryCellsProps = {
 };
 
 function EntryCells({entry, start, refused}: EntryCellsProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {name, kind, modifiedAt, mode, leadsTo, addressable} = entry;
   const Icon = icons[kind];
   // A symlink behaves like its target.
@@ -190,7 +190,7 @@ function EntryCells({entry, start, refused}: EntryCellsProps): ReactNode {
         </span>
       </td>
       <td className="end nowrap">
-        {isFile ? formatBytes(there.size) : there.kind === 'folder' ? say('files.folder') : '–'}
+        {isFile ? formatBytes(there.size) : there.kind === 'folder' ? t('files.folder') : '–'}
       </td>
       <td className={`nowrap ${style['wide']}`}>{momentText(modifiedAt)}</td>
       <td className={`mono quiet ${style['wide']}`}>{mode}</td>
@@ -202,8 +202,8 @@ function EntryCells({entry, start, refused}: EntryCellsProps): ReactNode {
               variant="subtle"
               color="gray"
               onClick={() => start('move')}
-              aria-label={say('files.move-of', {name})}
-              title={say('files.move')}
+              aria-label={t('files.move-of', {name})}
+              title={t('files.move')}
             >
               <IconArrowsMove size={16} aria-hidden />
             </ActionIcon>
@@ -211,8 +211,8 @@ function EntryCells({entry, start, refused}: EntryCellsProps): ReactNode {
               variant="subtle"
               color="gray"
               onClick={() => start('delete')}
-              aria-label={say('files.delete-of', {name})}
-              title={say('files.delete')}
+              aria-label={t('files.delete-of', {name})}
+              title={t('files.delete')}
             >
               <IconTrash size={16} aria-hidden />
             </ActionIcon>
@@ -232,14 +232,14 @@ const reasons: Readonly<Record<string, TextId>> = {
 
 /** Shows a symlink's target and why it cannot be followed, if so. */
 function LinkEnd({entry: {target, leadsTo}}: {readonly entry: Entry}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   if (target === null) return null;
   const refusal = leadsTo?.refusal ?? null;
   return (
     <span className="quiet">
       {' → '}
       <EntryName name={target} />
-      {refusal !== null && <span className={style['reason']}>{say(reasons[refusal] ?? 'files.link-unfollowed')}</span>}
+      {refusal !== null && <span className={style['reason']}>{t(reasons[refusal] ?? 'files.link-unfollowed')}</span>}
     </span>
   );
 }

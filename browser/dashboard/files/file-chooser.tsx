@@ -10,7 +10,7 @@ import {FilterField} from '../../shared/kit/filter-field.tsx';
 import {EmptyState} from '../../shared/kit/panel.tsx';
 import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import {EntryName} from './entry-name.tsx';
 import style from './file-chooser.module.css';
 import {PageButtons} from './page-buttons.tsx';
@@ -24,9 +24,9 @@ type FileChooserProps = {
 };
 
 export function FileChooser({kind, start, choose}: FileChooserProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const [isOpen, setOpen] = useState(false);
-  const title = say(`chooser.${kind}`);
+  const title = t(`chooser.${kind}`);
   const chosen = (path: string): void => {
     setOpen(false);
     choose(path);
@@ -72,16 +72,16 @@ type FolderProps = Pick<FileChooserProps, 'kind' | 'choose'> & {
 };
 
 function Folder({kind, path, open, up, choose}: FolderProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const [{filter, page}, show] = useState({filter: '', page: 1});
   const resource = useFolder({path, filter, page, below: false, sort: 'name', descending: false});
   return (
     <>
       <Group justify="space-between" mb="xs">
         <span className="mono">{path}</span>
-        <FilterField label={say('files.filter')} value={filter} change={(text) => show({filter: text, page: 1})} />
+        <FilterField label={t('files.filter')} value={filter} change={(text) => show({filter: text, page: 1})} />
       </Group>
-      <Row icon={IconCornerLeftUp} name={say('chooser.up')} press={up} />
+      <Row icon={IconCornerLeftUp} name={t('chooser.up')} press={up} />
       <ResourceView resource={resource}>
         {({entries, total, reachable}) => (
           <>
@@ -99,12 +99,12 @@ function Folder({kind, path, open, up, choose}: FolderProps): ReactNode {
                   />
                 );
               })}
-              {total === 0 && <EmptyState>{say('chooser.empty')}</EmptyState>}
+              {total === 0 && <EmptyState>{t('chooser.empty')}</EmptyState>}
             </div>
             <PageButtons page={page} reachable={reachable ?? total} go={(next) => show({filter, page: next})} />
             {kind === 'folder' && (
               <Group justify="flex-end" mt="md">
-                <Button onClick={() => choose(path)}>{say('chooser.this-folder')}</Button>
+                <Button onClick={() => choose(path)}>{t('chooser.this-folder')}</Button>
               </Group>
             )}
           </>

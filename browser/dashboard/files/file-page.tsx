@@ -14,7 +14,7 @@ import {PageHead} from '../../shared/kit/page-head.tsx';
 import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {Link} from '../../shared/route/router.tsx';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import {DownloadButton} from './download-button.tsx';
 import style from './file-page.module.css';
 import {folderTo} from './folder-place.ts';
@@ -25,7 +25,7 @@ const modes = ['start', 'end'] as const;
 const followSeconds = 2;
 
 export function FilePage({path}: {readonly path: string}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const [mode, setMode] = useState<(typeof modes)[number]>('start');
   const [refused, setRefused] = useState<Failure | null>(null);
   const resource = useResource(statEntry(path), mode === 'end' ? followSeconds : undefined);
@@ -44,9 +44,9 @@ export function FilePage({path}: {readonly path: string}): ReactNode {
       <PageHead title={nameOf(path)} lead={lead}>
         {type === undefined && (
           <ChoiceRow
-            label={say('file.mode')}
+            label={t('file.mode')}
             options={modes}
-            word={(one) => say(`file.${one}`)}
+            word={(one) => t(`file.${one}`)}
             chosen={mode}
             choose={setMode}
           />
@@ -68,10 +68,10 @@ export function FilePage({path}: {readonly path: string}): ReactNode {
 
 /** The check comes first, because neither element can show why a file was refused. */
 function Embedded({file, isPdf}: {readonly file: Entry; readonly isPdf: boolean}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const [isBroken, setBroken] = useState(false);
   const resource = useResource(checkReadable(file.path));
-  if (isBroken || (isPdf && !navigator.pdfViewerEnabled)) return <Note level="info">{say('file.not-shown')}</Note>;
+  if (isBroken || (isPdf && !navigator.pdfViewerEnabled)) return <Note level="info">{t('file.not-shown')}</Note>;
   return (
     <ResourceView resource={resource}>
       {() =>
@@ -86,17 +86,17 @@ function Embedded({file, isPdf}: {readonly file: Entry; readonly isPdf: boolean}
 }
 
 function WholeText({path, saved}: {readonly path: string; readonly saved: () => void}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const resource = useResource(readText(path, 'start'));
   return (
     <ResourceView resource={resource} lines={10}>
       {({text, tag, isWhole, isUtf8}) =>
         text === null ? (
-          <Note level="info">{say('file.not-shown')}</Note>
+          <Note level="info">{t('file.not-shown')}</Note>
         ) : (
           <Suspense>
-            {!isWhole && <Note level="info">{say('file.only-start')}</Note>}
-            {!isUtf8 && <Note level="info">{say('file.not-utf8')}</Note>}
+            {!isWhole && <Note level="info">{t('file.only-start')}</Note>}
+            {!isUtf8 && <Note level="info">{t('file.not-utf8')}</Note>}
             <TextEditor
               key={resource.at}
               {...{path, text, tag, saved}}
@@ -112,7 +112,7 @@ function WholeText({path, saved}: {readonly path: string; readonly saved: () => 
 
 /** Reads the end again whenever the file has changed. It stays at the bottom unless the user has scrolled up. */
 function GrowingText({file}: {readonly file: Entry}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const resource = useResource(readText(file.path, 'end'));
   const {again, value} = resource;
   const place = useRef<HTMLElement>(null);
@@ -126,7 +126,7 @@ function GrowingText({file}: {readonly file: Entry}): ReactNode {
       {({text, isWhole}) => (
         <>
           {(text === null || !isWhole) && (
-            <Note level="info">{say(text === null ? 'file.not-shown' : 'file.only-end')}</Note>
+            <Note level="info">{t(text === null ? 'file.not-shown' : 'file.only-end')}</Note>
           )}
           <section
             ref={place}

@@ -12,7 +12,7 @@ import type {Resource} from '../../shared/resource/use-resource.ts';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {Link, useRoute} from '../../shared/route/router.tsx';
 import {useSession} from '../../shared/session/use-session.tsx';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import {FilePage} from './file-page.tsx';
 import style from './files-page.module.css';
 import {FolderPage} from './folder-page.tsx';
@@ -20,7 +20,7 @@ import {folderTo, viewOf} from './folder-place.ts';
 import {TrashPage} from './trash-page.tsx';
 
 export function FilesPage(): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {query, words} = useRoute();
   const {account} = useSession();
   const path = query.get('path');
@@ -29,7 +29,7 @@ export function FilesPage(): ReactNode {
   // for (docs/development/web-services.md#acting-as-a-user).
   const roots = useResource((isListed || path === null) && account.unix !== null ? listRoots() : null);
   useRetry(path === null ? null : roots);
-  if (account.unix === null) return <Note level="warning">{say('profile.no-unix')}</Note>;
+  if (account.unix === null) return <Note level="warning">{t('profile.no-unix')}</Note>;
   if (words[1] === 'trash') return <TrashPage />;
   if (words[1] === 'view' && path !== null) return <FilePage key={path} path={path} />;
   if (path === null) return <Roots resource={roots} />;
@@ -50,7 +50,7 @@ function useRetry(resource: Resource<unknown> | null): void {
 
 /** A user with only one root is redirected to it. */
 function Roots({resource}: {readonly resource: Resource<readonly Root[]>}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {go} = useRoute();
   const only = resource.value?.length === 1 ? resource.value[0] : undefined;
   useEffect(() => {
@@ -58,15 +58,13 @@ function Roots({resource}: {readonly resource: Resource<readonly Root[]>}): Reac
   }, [only, go]);
   return (
     <>
-      <PageHead title={say('files.title')} />
+      <PageHead title={t('files.title')} />
       <ResourceView resource={resource}>
         {(roots) => (
-          <Panel title={say('files.roots')}>
+          <Panel title={t('files.roots')}>
             <ul className={style['roots']}>
               {roots.map(({path, exists}) => (
-                <li key={path}>
-                  {exists ? <Link to={folderTo(path)}>{path}</Link> : say('files.root-missing', {path})}
-                </li>
+                <li key={path}>{exists ? <Link to={folderTo(path)}>{path}</Link> : t('files.root-missing', {path})}</li>
               ))}
             </ul>
           </Panel>

@@ -15,7 +15,7 @@ import {EmptyState, Panel} from '../../shared/kit/panel.tsx';
 import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {Link, useRoute} from '../../shared/route/router.tsx';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import type {Chosen} from './chosen-files.ts';
 import {droppedFiles, maxFiles} from './chosen-files.ts';
 import {EntryTable} from './entry-table.tsx';
@@ -40,7 +40,7 @@ type FolderPageProps = {
 };
 
 export function FolderPage({view, roots, listed}: FolderPageProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const resource = useFolder(view);
   const {again, value} = resource;
   // Uploads go to the resolved path, without symlinks.
@@ -58,19 +58,19 @@ export function FolderPage({view, roots, listed}: FolderPageProps): ReactNode {
   useEffect(() => onPlaced((folder) => (folder === path || folder.startsWith(`${path}/`)) && again()), [path, again]);
   const upload = async (chosen: Chosen): Promise<void> => {
     setTrouble(
-      chosen.tooMany ? <Note level="warning">{say('uploads.too-many', {limit: formatCount(maxFiles)})}</Note> : null,
+      chosen.tooMany ? <Note level="warning">{t('uploads.too-many', {limit: formatCount(maxFiles)})}</Note> : null,
     );
     if (chosen.tooMany) return;
-    if (chosen.emptyFolders === null) setTrouble(<Note level="info">{say('uploads.no-empty-folders')}</Note>);
+    if (chosen.emptyFolders === null) setTrouble(<Note level="info">{t('uploads.no-empty-folders')}</Note>);
     const failure: Failure | null = await addUploads(path, chosen);
     if (failure !== null) setTrouble(<FailureNote failure={failure} />);
   };
-  const unreadable = (): void => setTrouble(<Note level="warning">{say('uploads.unreadable')}</Note>);
+  const unreadable = (): void => setTrouble(<Note level="warning">{t('uploads.unreadable')}</Note>);
   return (
     <>
-      <PageHead title={say('files.title')} lead={<PathTrail path={path} roots={roots} />}>
+      <PageHead title={t('files.title')} lead={<PathTrail path={path} roots={roots} />}>
         <Link to="files/trash">
-          {say('trash.title')}
+          {t('trash.title')}
           {(trash.value?.total ?? 0) > 0 && ` (${trash.value?.total})`}
         </Link>
         <NewFolder folder={path} made={again} />
@@ -95,7 +95,7 @@ type DropPlaceProps = {readonly dropped: (data: DataTransfer) => void; readonly 
 
 /** Accepts files anywhere in the window, where the browser would otherwise open them. */
 function DropPlace({dropped, children}: DropPlaceProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const [over, setOver] = useState(false);
   const drag = useEffectEvent((event: DragEvent) => {
     if (event.dataTransfer?.types.includes('Files') !== true) return;
@@ -110,7 +110,7 @@ function DropPlace({dropped, children}: DropPlaceProps): ReactNode {
     return () => listening.abort();
   }, []);
   return (
-    <div className={style['drop']} data-over={over} data-say={say('files.drop')}>
+    <div className={style['drop']} data-over={over} data-say={t('files.drop')}>
       {children}
     </div>
   );
@@ -125,7 +125,7 @@ type EntriesProps = {
 };
 
 function Entries({view, listing, isOld, changed}: EntriesProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {go} = useRoute();
   const {path, entries, total} = listing;
   const reachable = listing.reachable ?? total;
@@ -142,14 +142,14 @@ function Entries({view, listing, isOld, changed}: EntriesProps): ReactNode {
   const title = path.split('/').at(-1) || path;
   const aside = (!isEmpty || view.filter !== '') && (
     <>
-      {total > pageSize && !view.below && <span>{say('files.count', {total: formatCount(total)})}</span>}
+      {total > pageSize && !view.below && <span>{t('files.count', {total: formatCount(total)})}</span>}
       <Checkbox
         size="xs"
-        label={say('files.below')}
+        label={t('files.below')}
         checked={view.below}
         onChange={(event) => show({below: event.currentTarget.checked}, true)}
       />
-      <FilterField label={say('files.filter')} value={view.filter} change={(filter) => show({filter}, true)} />
+      <FilterField label={t('files.filter')} value={view.filter} change={(filter) => show({filter}, true)} />
     </>
   );
   if (view.below && view.filter !== '')
@@ -162,7 +162,7 @@ function Entries({view, listing, isOld, changed}: EntriesProps): ReactNode {
     <Panel title={title} flush aside={aside}>
       <div className={style['entries']} aria-busy={isOld}>
         {isEmpty ? (
-          <EmptyState>{say(view.filter === '' ? 'files.empty' : 'files.none-fits', {filter: view.filter})}</EmptyState>
+          <EmptyState>{t(view.filter === '' ? 'files.empty' : 'files.none-fits', {filter: view.filter})}</EmptyState>
         ) : (
           <EntryTable
             entries={entries}
@@ -173,7 +173,7 @@ function Entries({view, listing, isOld, changed}: EntriesProps): ReactNode {
       </div>
       {reachable < total && (
         <p className={style['limit']}>
-          {say('files.beyond', {reachable: formatCount(reachable), total: formatCount(total)})}
+          {t('files.beyond', {reachable: formatCount(reachable), total: formatCount(total)})}
         </p>
       )}
       <PageButtons page={view.page} reachable={reachable} go={(page) => show({page})} />
@@ -184,7 +184,7 @@ function Entries({view, listing, isOld, changed}: EntriesProps): ReactNode {
 type SearchResultsProps = {readonly path: string; readonly text: string; readonly changed: () => void};
 
 function SearchResults({path, text, changed}: SearchResultsProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const resource = useResource(searchBelow(path, text));
   const reload = (): void => {
     resource.again();
@@ -194,8 +194,8 @@ function SearchResults({path, text, changed}: SearchResultsProps): ReactNode {
     <ResourceView resource={resource}>
       {({entries, isComplete}) => (
         <>
-          {!isComplete && <p className={style['limit']}>{say('files.search-incomplete')}</p>}
-          {isComplete && entries.length === 0 && <EmptyState>{say('files.none-fits', {filter: text})}</EmptyState>}
+          {!isComplete && <p className={style['limit']}>{t('files.search-incomplete')}</p>}
+          {isComplete && entries.length === 0 && <EmptyState>{t('files.none-fits', {filter: text})}</EmptyState>}
           {entries.length > 0 && <EntryTable entries={entries} sorting={null} changed={reload} />}
         </>
       )}

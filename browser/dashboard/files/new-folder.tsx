@@ -7,10 +7,10 @@ import {callApi} from '../../shared/api/call-api.ts';
 import type {Failure} from '../../shared/api/failure.ts';
 import {inFolder, makeFolder} from '../../shared/api/files.ts';
 import {FailureNote} from '../../shared/kit/failure-note.tsx';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 
 export function NewFolder({folder, made}: {readonly folder: string; readonly made: () => void}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const [asking, setAsking] = useState(false);
   const [failure, setFailure] = useState<Failure | null>(null);
   const close = (): void => {
@@ -32,19 +32,19 @@ export function NewFolder({folder, made}: {readonly folder: string; readonly mad
   return (
     <>
       <Button variant="default" onClick={() => setAsking(true)}>
-        {say('files.new-folder')}
+        {t('files.new-folder')}
       </Button>
       <Modal
         opened={asking}
         onClose={close}
-        title={say('files.new-folder')}
-        closeButtonProps={{'aria-label': say('frame.close')}}
+        title={t('files.new-folder')}
+        closeButtonProps={{'aria-label': t('frame.close')}}
       >
         <form onSubmit={(event) => void submit(event)}>
-          <TextInput name="name" label={say('files.folder-name')} maxLength={255} data-autofocus spellCheck={false} />
+          <TextInput name="name" label={t('files.folder-name')} maxLength={255} data-autofocus spellCheck={false} />
           {failure !== null && <FailureNote failure={failure} />}
           <Group justify="flex-end" mt="lg">
-            <Button type="submit">{say('files.make')}</Button>
+            <Button type="submit">{t('files.make')}</Button>
           </Group>
         </form>
       </Modal>

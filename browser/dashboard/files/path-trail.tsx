@@ -3,21 +3,21 @@
 import type {ReactNode} from 'react';
 import type {Root} from '../../shared/api/files.ts';
 import {Link} from '../../shared/route/router.tsx';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import {EntryName} from './entry-name.tsx';
 import {folderTo} from './folder-place.ts';
 import style from './path-trail.module.css';
 
 /** If `roots` is null because they are unavailable, the path is shown as plain text. */
 export function PathTrail({path, roots}: {readonly path: string; readonly roots: readonly Root[] | null}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const root = rootOf(path, roots ?? []);
   const names = path.slice(root.length).split('/').filter(Boolean);
   return (
-    <nav className={style['trail']} aria-label={say('files.path')}>
+    <nav className={style['trail']} aria-label={t('files.path')}>
       {(roots?.length ?? 0) > 1 && (
         <span className={style['roots']}>
-          <Link to="files">{say('files.roots')}</Link>
+          <Link to="files">{t('files.roots')}</Link>
         </span>
       )}
       {root !== '' && (names.length === 0 ? <b>{root}</b> : <Link to={folderTo(root)}>{root}</Link>)}

@@ -5,7 +5,7 @@ import type {ReactNode} from 'react';
 import {archiveStemOf} from '../../../src/base/core/web/file-types.ts';
 import type {Failure} from '../../shared/api/failure.ts';
 import type {Entry} from '../../shared/api/files.ts';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import {DownloadButton} from './download-button.tsx';
 
 const actions = ['copy', 'move', 'pack', 'unpack', 'delete'] as const;
@@ -19,9 +19,9 @@ type SelectionBarProps = {
 };
 
 export function SelectionBar({entries, start, refused}: SelectionBarProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const isArchive = entries.length === 1 && entries.every(({name}) => archiveStemOf(name) !== undefined);
-  const title = say('files.selected', {count: entries.length});
+  const title = t('files.selected', {count: entries.length});
   return (
     <Group gap="xs" role="group" aria-label={title}>
       <b>{title}</b>
@@ -30,7 +30,7 @@ export function SelectionBar({entries, start, refused}: SelectionBarProps): Reac
         .filter((what) => what !== 'unpack' || isArchive)
         .map((what) => (
           <Button key={what} variant="default" size="xs" onClick={() => start(what)}>
-            {say(`files.${what}`)}
+            {t(`files.${what}`)}
           </Button>
         ))}
     </Group>

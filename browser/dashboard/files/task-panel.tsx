@@ -6,22 +6,22 @@ import {formatBytes} from '../../../src/base/core/quantity.ts';
 import {FailureNote} from '../../shared/kit/failure-note.tsx';
 import {LevelMark} from '../../shared/kit/level-mark.tsx';
 import {Panel} from '../../shared/kit/panel.tsx';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import {type Task, useTasks} from './task-list.ts';
 import style from './upload-panel.module.css';
 
 export function TaskPanel(): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const tasks = useTasks();
   if (tasks.length === 0) return null;
   const ended = tasks.filter(({result}) => result !== null);
   const clear = ended.length > 0 && (
     <Button variant="subtle" size="compact-xs" onClick={() => ended.map(({dismiss}) => dismiss())}>
-      {say('uploads.dismiss')}
+      {t('uploads.dismiss')}
     </Button>
   );
   return (
-    <Panel title={say('tasks.title')} aside={clear} flush>
+    <Panel title={t('tasks.title')} aside={clear} flush>
       <ul className={style['list']}>
         {tasks.map((task) => (
           <OneTask key={task.id} task={task} />
@@ -32,8 +32,8 @@ export function TaskPanel(): ReactNode {
 }
 
 function OneTask({task: {what, subject, progress, result, dismiss}}: {readonly task: Task}): ReactNode {
-  const say = useSay();
-  const name = say(`files.${what}-of`, {name: subject});
+  const t = useTranslate();
+  const name = t(`files.${what}-of`, {name: subject});
   return (
     <li>
       <div className={style['what']}>
@@ -46,17 +46,17 @@ function OneTask({task: {what, subject, progress, result, dismiss}}: {readonly t
           color="gray"
           size="compact-xs"
           onClick={dismiss}
-          aria-label={say('uploads.give-up-of', {name})}
+          aria-label={t('uploads.give-up-of', {name})}
         >
-          {say('uploads.give-up')}
+          {t('uploads.give-up')}
         </Button>
       )}
       {result === null && <TaskProgress name={name} progress={progress} />}
-      {result?.kind === 'ok' && <LevelMark level="ok" word={say('uploads.done')} />}
+      {result?.kind === 'ok' && <LevelMark level="ok" word={t('uploads.done')} />}
       {result?.kind === 'failed' && (
         <div className={style['bar']}>
           <FailureNote failure={result.failure} />
-          {result.failure.kind === 'network' && say('tasks.lost')}
+          {result.failure.kind === 'network' && t('tasks.lost')}
         </div>
       )}
     </li>
@@ -64,21 +64,21 @@ function OneTask({task: {what, subject, progress, result, dismiss}}: {readonly t
 }
 
 function TaskProgress({name, progress}: {readonly name: string; readonly progress: Task['progress']}): ReactNode {
-  const say = useSay();
-  if (progress === null) return <span className="quiet">{say('uploads.waiting')}</span>;
+  const t = useTranslate();
+  if (progress === null) return <span className="quiet">{t('uploads.waiting')}</span>;
   const {doneBytes, totalBytes} = progress;
-  if (totalBytes === null) return <span className="quiet">{say('tasks.written', {size: formatBytes(doneBytes)})}</span>;
+  if (totalBytes === null) return <span className="quiet">{t('tasks.written', {size: formatBytes(doneBytes)})}</span>;
   // An archive's headers make it larger than its content.
   const done = Math.min(doneBytes, totalBytes);
   return (
     <>
       <Progress
         value={(100 * done) / Math.max(1, totalBytes)}
-        aria-label={say('uploads.progress', {name})}
+        aria-label={t('uploads.progress', {name})}
         size="sm"
         className={style['bar'] ?? ''}
       />
-      <span className="quiet">{say('uploads.of', {sent: formatBytes(done), size: formatBytes(totalBytes)})}</span>
+      <span className="quiet">{t('uploads.of', {sent: formatBytes(done), size: formatBytes(totalBytes)})}</span>
     </>
   );
 }

@@ -12,7 +12,7 @@ import {styleNonce} from '../../shared/frame/style-nonce.ts';
 import {ConfirmButton} from '../../shared/kit/confirm-button.tsx';
 import {FailureNote} from '../../shared/kit/failure-note.tsx';
 import {useMutation} from '../../shared/resource/use-mutation.ts';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import style from './file-page.module.css';
 
 /** `tag` is the version of the file that the text is based on. */
@@ -32,7 +32,7 @@ type TextEditorProps = Version & {
 };
 
 export function TextEditor({path, text, tag, isReadOnly, saved, reload}: TextEditorProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const place = useRef<HTMLDivElement>(null);
   const current = useRef<Version>(drafts.get(path) ?? {text, tag});
   const [state, setState] = useState<'changed' | 'saved' | null>(drafts.has(path) ? 'changed' : null);
@@ -81,13 +81,13 @@ export function TextEditor({path, text, tag, isReadOnly, saved, reload}: TextEdi
       {(!isReadOnly || state === 'changed') && (
         <Group gap="xs">
           <Button size="xs" loading={busy} disabled={state !== 'changed'} onClick={save}>
-            {say('frame.save')}
+            {t('frame.save')}
           </Button>
           {state === 'changed' && (
-            <ConfirmButton label={say('file.discard')} question={say('file.discard-ask')} confirmed={discard} />
+            <ConfirmButton label={t('file.discard')} question={t('file.discard-ask')} confirmed={discard} />
           )}
           <span className="quiet" role="status">
-            {state !== null && say(`file.${state}`)}
+            {state !== null && t(`file.${state}`)}
           </span>
         </Group>
       )}

@@ -16,13 +16,13 @@ import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import {useMutation} from '../../shared/resource/use-mutation.ts';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {Link} from '../../shared/route/router.tsx';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import {EntryName} from './entry-name.tsx';
 import {folderTo} from './folder-place.ts';
 import {PageButtons} from './page-buttons.tsx';
 
 export function TrashPage(): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const [page, setPage] = useState(1);
   const resource = useResource(listTrash((page - 1) * pageSize, pageSize));
   const {busy, failure, order} = useMutation();
@@ -30,24 +30,24 @@ export function TrashPage(): ReactNode {
   const restore = (id: string): void => void order(restoreItem(id), ({path}) => setRestored(path)).then(resource.again);
   const purge = (id?: string): void => void order(purgeTrash(id), () => setRestored(null)).then(resource.again);
   const columns: readonly Column<TrashItem>[] = [
-    {title: say('trash.from'), cell: ({path}) => <EntryName name={path} />},
+    {title: t('trash.from'), cell: ({path}) => <EntryName name={path} />},
     {
-      title: say('files.size'),
+      title: t('files.size'),
       nowrap: true,
-      cell: ({kind, size}) => (kind === 'folder' ? say('files.folder') : formatBytes(size)),
+      cell: ({kind, size}) => (kind === 'folder' ? t('files.folder') : formatBytes(size)),
     },
-    {title: say('trash.deleted'), nowrap: true, cell: ({deletedAt}) => momentText(deletedAt)},
+    {title: t('trash.deleted'), nowrap: true, cell: ({deletedAt}) => momentText(deletedAt)},
     {
-      title: say('actions.title'),
+      title: t('actions.title'),
       buttons: true,
       cell: ({id, path}) => (
         <Group gap="xs" justify="flex-end" wrap="nowrap">
           <Button variant="default" size="xs" disabled={busy} onClick={() => restore(id)}>
-            {say('trash.restore')}
+            {t('trash.restore')}
           </Button>
           <ConfirmButton
-            label={say('trash.purge')}
-            question={say('files.delete-ask', {name: path})}
+            label={t('trash.purge')}
+            question={t('files.delete-ask', {name: path})}
             confirmed={() => purge(id)}
           />
         </Group>
@@ -56,21 +56,21 @@ export function TrashPage(): ReactNode {
   ];
   return (
     <>
-      <PageHead title={say('trash.title')} lead={say('trash.lead')}>
-        <ConfirmButton label={say('trash.empty')} question={say('trash.empty-ask')} confirmed={() => purge()} />
+      <PageHead title={t('trash.title')} lead={t('trash.lead')}>
+        <ConfirmButton label={t('trash.empty')} question={t('trash.empty-ask')} confirmed={() => purge()} />
       </PageHead>
       <div className="stack" aria-busy={busy}>
         {failure !== null && <FailureNote failure={failure} />}
         {failure === null && restored !== null && (
           <Note level="ok">
-            <Link to={folderTo(parentOf(restored))}>{say('trash.restored', {path: restored})}</Link>
+            <Link to={folderTo(parentOf(restored))}>{t('trash.restored', {path: restored})}</Link>
           </Note>
         )}
         <ResourceView resource={resource}>
           {({items, total}) => (
-            <Panel title={say('trash.title')} flush>
+            <Panel title={t('trash.title')} flush>
               {total === 0 ? (
-                <EmptyState>{say('trash.none')}</EmptyState>
+                <EmptyState>{t('trash.none')}</EmptyState>
               ) : (
                 <DataTable columns={columns} rows={items} keyOf={({id}) => id} />
               )}

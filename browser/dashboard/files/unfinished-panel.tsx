@@ -11,7 +11,7 @@ import {momentText} from '../../shared/jobs/job-table.tsx';
 import {FailureNote} from '../../shared/kit/failure-note.tsx';
 import {Panel} from '../../shared/kit/panel.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import {onPlaced, useUploads} from './upload-list.ts';
 import style from './upload-panel.module.css';
 
@@ -19,15 +19,15 @@ import style from './upload-panel.module.css';
  * This window's uploads have their own panel. If the request fails, nothing is shown until the next upload retries it.
  */
 export function UnfinishedPanel(): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const own = new Set(useUploads().map(({path}) => path));
   const {value, again} = useResource(listUnfinishedUploads());
   useEffect(() => onPlaced(() => again()), [again]);
   const others = (value ?? []).filter(({path, placed}) => !placed && !own.has(path));
   if (others.length === 0) return null;
   return (
-    <Panel title={say('uploads.unfinished-title')} flush>
-      <p className={style['hint']}>{say('uploads.unfinished')}</p>
+    <Panel title={t('uploads.unfinished-title')} flush>
+      <p className={style['hint']}>{t('uploads.unfinished')}</p>
       <ul className={style['list']}>
         {others.map((upload) => (
           <OneUnfinished key={upload.id} upload={upload} gone={again} />
@@ -38,7 +38,7 @@ export function UnfinishedPanel(): ReactNode {
 }
 
 function OneUnfinished({upload, gone}: {readonly upload: UnfinishedUpload; readonly gone: () => void}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const [busy, setBusy] = useState(false);
   const [fault, setFault] = useState<Failure | null>(null);
   const {id, path, size, offset, expiresAt} = upload;
@@ -66,20 +66,20 @@ function OneUnfinished({upload, gone}: {readonly upload: UnfinishedUpload; reado
           size="compact-xs"
           loading={busy}
           onClick={() => void giveUp()}
-          aria-label={say('uploads.give-up-of', {name})}
+          aria-label={t('uploads.give-up-of', {name})}
         >
-          {say('uploads.give-up')}
+          {t('uploads.give-up')}
         </Button>
       </div>
       <Progress
         value={size === 0 ? 100 : (100 * offset) / size}
-        aria-label={say('uploads.progress', {name})}
+        aria-label={t('uploads.progress', {name})}
         size="sm"
         className={style['bar'] ?? ''}
       />
       <span className="quiet">
-        {say('uploads.of', {sent: formatBytes(offset), size: formatBytes(size)})}
-        {expiresAt !== null && ` · ${say('uploads.kept-until', {until: momentText(expiresAt)})}`}
+        {t('uploads.of', {sent: formatBytes(offset), size: formatBytes(size)})}
+        {expiresAt !== null && ` · ${t('uploads.kept-until', {until: momentText(expiresAt)})}`}
       </span>
       {fault !== null && <FailureNote failure={fault} />}
     </li>

@@ -3,12 +3,12 @@
 import {Button, FileButton} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useRef} from 'react';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import type {Chosen} from './chosen-files.ts';
 import {chooseFolder, chosenFiles} from './chosen-files.ts';
 
 export function UploadButtons({chosen}: {readonly chosen: (files: Chosen) => void}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const reset = useRef<() => void>(null);
   const choose = (files: readonly File[]): void => {
     chosen(chosenFiles(files));
@@ -18,10 +18,10 @@ export function UploadButtons({chosen}: {readonly chosen: (files: Chosen) => voi
   return (
     <>
       <Button variant="default" onClick={() => chooseFolder(chosen)}>
-        {say('files.upload-folder')}
+        {t('files.upload-folder')}
       </Button>
       <FileButton multiple resetRef={reset} onChange={choose}>
-        {(props) => <Button {...props}>{say('files.upload')}</Button>}
+        {(props) => <Button {...props}>{t('files.upload')}</Button>}
       </FileButton>
     </>
   );

@@ -7,7 +7,7 @@ import type {Failure} from '../../shared/api/failure.ts';
 import {failureText} from '../../shared/api/failure.ts';
 import {LevelMark} from '../../shared/kit/level-mark.tsx';
 import {Panel} from '../../shared/kit/panel.tsx';
-import {useSay, useTimeWords} from '../../shared/words/use-words.tsx';
+import {useTimeWords, useTranslate} from '../../shared/words/use-words.tsx';
 import type {Upload} from './upload-list.ts';
 import {
   cancelUpload,
@@ -39,7 +39,7 @@ const rank = {taken: 0, failed: 1, sending: 2, retrying: 2, paused: 3, waiting: 
 const final = new Set(['upload-too-large', 'name-unfit', 'name-too-long', 'path-malformed', 'path-reserved']);
 
 export function UploadPanel(): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const uploads = useUploads();
   if (uploads.length === 0) return null;
   const count = (wanted: Upload['state']): number => uploads.filter(({state}) => state === wanted).length;
@@ -48,16 +48,16 @@ export function UploadPanel(): ReactNode {
     uploads.length > maxRows ? uploads.toSorted((a, b) => rank[a.state] - rank[b.state]).slice(0, maxRows) : uploads;
   const aside = (
     <>
-      {uploads.length > 1 && <span>{say('uploads.count', {done, total: uploads.length})}</span>}
+      {uploads.length > 1 && <span>{t('uploads.count', {done, total: uploads.length})}</span>}
       {done > 0 && (
         <Button variant="subtle" size="compact-xs" onClick={clearDone}>
-          {say('uploads.dismiss')}
+          {t('uploads.dismiss')}
         </Button>
       )}
     </>
   );
   return (
-    <Panel title={say('uploads.title')} aside={aside} flush>
+    <Panel title={t('uploads.title')} aside={aside} flush>
       <AllTaken ids={uploads.filter(({state}) => state === 'taken').map(({id}) => id)} />
       <ul className={style['list']}>
         {rows.map((upload) => (
@@ -65,7 +65,7 @@ export function UploadPanel(): ReactNode {
         ))}
       </ul>
       {rows.length < uploads.length && (
-        <p className={style['hint']}>{say('uploads.more', {count: uploads.length - rows.length})}</p>
+        <p className={style['hint']}>{t('uploads.more', {count: uploads.length - rows.length})}</p>
       )}
     </Panel>
   );
@@ -73,20 +73,20 @@ export function UploadPanel(): ReactNode {
 
 /** Resolves all name conflicts with one choice. */
 function AllTaken({ids}: {readonly ids: readonly number[]}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   if (ids.length < 2) return null;
   return (
     <div className={style['all']} role="alert">
-      <p>{say('uploads.taken-count', {count: ids.length})}</p>
+      <p>{t('uploads.taken-count', {count: ids.length})}</p>
       <div className={style['doings']}>
         <Button size="compact-xs" onClick={() => replaceTaken(ids)}>
-          {say('uploads.replace-all')}
+          {t('uploads.replace-all')}
         </Button>
         <Button variant="default" size="compact-xs" onClick={() => void keepBoth(ids)}>
-          {say('uploads.keep-both-all')}
+          {t('uploads.keep-both-all')}
         </Button>
         <Button variant="subtle" color="gray" size="compact-xs" onClick={() => ids.forEach(cancelUpload)}>
-          {say('uploads.skip-all')}
+          {t('uploads.skip-all')}
         </Button>
       </div>
     </div>
@@ -95,7 +95,7 @@ function AllTaken({ids}: {readonly ids: readonly number[]}): ReactNode {
 
 function OneUpload({upload}: {readonly upload: Upload}): ReactNode {
   const time = useTimeWords();
-  const say = useSay();
+  const t = useTranslate();
   const {name, path, size, sent, state, speed, failure} = upload;
   const share = size === 0 ? 100 : (100 * sent) / size;
   const left = speed === null || speed === 0 ? null : ((size - sent) / speed) * 1000;
@@ -105,15 +105,15 @@ function OneUpload({upload}: {readonly upload: Upload}): ReactNode {
         <b>{name}</b>
         <span className="quiet mono">{path}</span>
       </div>
-      <LevelMark level={levels[state]} word={say(`uploads.${state}`)} />
+      <LevelMark level={levels[state]} word={t(`uploads.${state}`)} />
       {state !== 'done' && state !== 'taken' && (
-        <Progress value={share} aria-label={say('uploads.progress', {name})} size="sm" className={style['bar'] ?? ''} />
+        <Progress value={share} aria-label={t('uploads.progress', {name})} size="sm" className={style['bar'] ?? ''} />
       )}
       <span className="quiet">
-        {state === 'done' ? formatBytes(size) : say('uploads.of', {sent: formatBytes(sent), size: formatBytes(size)})}
+        {state === 'done' ? formatBytes(size) : t('uploads.of', {sent: formatBytes(sent), size: formatBytes(size)})}
         {speed !== null &&
           left !== null &&
-          ` · ${say('uploads.speed', {speed: formatBytes(speed), left: time.duration(left)})}`}
+          ` · ${t('uploads.speed', {speed: formatBytes(speed), left: time.duration(left)})}`}
       </span>
       {failure !== null && <Reason failure={failure} />}
       {state !== 'done' && <UploadControls upload={upload} />}
@@ -122,20 +122,20 @@ function OneUpload({upload}: {readonly upload: Upload}): ReactNode {
 }
 
 function Reason({failure}: {readonly failure: Failure}): ReactNode {
-  const say = useSay();
-  const {what, hint} = failureText(failure, say);
+  const t = useTranslate();
+  const {what, hint} = failureText(failure, t);
   const canChoose = isTaken(failure);
   return (
     <p className={style['fault']} role="alert" data-taken={canChoose}>
       {what}
       {/* For a name conflict, the buttons replace the hint. */}
-      {hint !== null && !canChoose && <span className="quiet"> {say('frame.hint', {hint})}</span>}
+      {hint !== null && !canChoose && <span className="quiet"> {t('frame.hint', {hint})}</span>}
     </p>
   );
 }
 
 function UploadControls({upload: {id, name, state, failure}}: {readonly upload: Upload}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const isFinal = failure?.kind === 'told' && final.has(failure.code);
   const isFolder = failure?.kind === 'told' && failure.code === 'path-is-folder';
   // Nothing is in progress, so the button skips the file instead of cancelling it.
@@ -147,30 +147,30 @@ function UploadControls({upload: {id, name, state, failure}}: {readonly upload: 
           variant="default"
           size="compact-xs"
           onClick={() => pauseUpload(id)}
-          aria-label={say('uploads.pause-of', {name})}
+          aria-label={t('uploads.pause-of', {name})}
         >
-          {say('uploads.pause')}
+          {t('uploads.pause')}
         </Button>
       )}
       {(state === 'paused' || (state === 'failed' && !isFinal)) && (
-        <Button size="compact-xs" onClick={() => resumeUpload(id)} aria-label={say('uploads.resume-of', {name})}>
-          {say('uploads.resume')}
+        <Button size="compact-xs" onClick={() => resumeUpload(id)} aria-label={t('uploads.resume-of', {name})}>
+          {t('uploads.resume')}
         </Button>
       )}
       {state === 'taken' && (
         <>
           {!isFolder && (
-            <Button size="compact-xs" onClick={() => replaceTaken([id])} aria-label={say('uploads.replace-of', {name})}>
-              {say('uploads.replace')}
+            <Button size="compact-xs" onClick={() => replaceTaken([id])} aria-label={t('uploads.replace-of', {name})}>
+              {t('uploads.replace')}
             </Button>
           )}
           <Button
             variant="default"
             size="compact-xs"
             onClick={() => void keepBoth([id])}
-            aria-label={say('uploads.keep-both-of', {name})}
+            aria-label={t('uploads.keep-both-of', {name})}
           >
-            {say('uploads.keep-both')}
+            {t('uploads.keep-both')}
           </Button>
         </>
       )}
@@ -179,9 +179,9 @@ function UploadControls({upload: {id, name, state, failure}}: {readonly upload: 
         color="gray"
         size="compact-xs"
         onClick={() => cancelUpload(id)}
-        aria-label={say(isOver ? 'uploads.skip-of' : 'uploads.give-up-of', {name})}
+        aria-label={t(isOver ? 'uploads.skip-of' : 'uploads.give-up-of', {name})}
       >
-        {say(isOver ? 'uploads.skip' : 'uploads.give-up')}
+        {t(isOver ? 'uploads.skip' : 'uploads.give-up')}
       </Button>
     </div>
   );

@@ -6,7 +6,7 @@ import {type ApiRequest, callApi} from '../../shared/api/call-api.ts';
 import type {Failure} from '../../shared/api/failure.ts';
 import type {Entry} from '../../shared/api/files.ts';
 import {FailureNote} from '../../shared/kit/failure-note.tsx';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 
 export type EntriesDialogProps = {
   readonly entries: readonly Entry[];
@@ -15,7 +15,7 @@ export type EntriesDialogProps = {
 };
 
 export function useEachEntry({entries, done}: EntriesDialogProps) {
-  const say = useSay();
+  const t = useTranslate();
   const [busy, setBusy] = useState(false);
   const [stop, setStop] = useState<{readonly name: string; readonly failure: Failure} | null>(null);
   const finished = useRef(0);
@@ -35,7 +35,7 @@ export function useEachEntry({entries, done}: EntriesDialogProps) {
   const failureNote: ReactNode = stop !== null && (
     <>
       {entries.length > 1 && (
-        <p>{say('files.stopped', {name: stop.name, done: finished.current, total: entries.length})}</p>
+        <p>{t('files.stopped', {name: stop.name, done: finished.current, total: entries.length})}</p>
       )}
       <FailureNote failure={stop.failure} />
     </>
@@ -45,6 +45,6 @@ export function useEachEntry({entries, done}: EntriesDialogProps) {
 
 /** The name of a single entry, or the number of several. */
 export function useSubject(entries: readonly Entry[]): string {
-  const say = useSay();
-  return entries.length === 1 ? (entries[0]?.name ?? '') : say('files.count', {total: entries.length});
+  const t = useTranslate();
+  return entries.length === 1 ? (entries[0]?.name ?? '') : t('files.count', {total: entries.length});
 }

@@ -9,23 +9,21 @@ import {RawText} from '../../shared/kit/raw-text.tsx';
 import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {Link, useRoute} from '../../shared/route/router.tsx';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import {DraftNotes} from '../submit/draft-notes.tsx';
 import {SubmissionFailure, useSubmission} from '../submit/use-submission.tsx';
 
 type Selection = {readonly id: string; readonly onlyFailed?: boolean};
 
 export function CopyLink({id, onlyFailed = false}: Selection): ReactNode {
-  const say = useSay();
-  return (
-    <Link to={`submit?job=${encodeURIComponent(id)}${onlyFailed ? '&tasks=failed' : ''}`}>{say('again.copy')}</Link>
-  );
+  const t = useTranslate();
+  return <Link to={`submit?job=${encodeURIComponent(id)}${onlyFailed ? '&tasks=failed' : ''}`}>{t('again.copy')}</Link>;
 }
 
 export function RunAgain(selection: Selection): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const [isOpen, setOpen] = useState(false);
-  const title = say(selection.onlyFailed === true ? 'again.failed' : 'again.all');
+  const title = t(selection.onlyFailed === true ? 'again.failed' : 'again.all');
   return (
     <>
       <Button variant="default" onClick={() => setOpen(true)}>
@@ -41,7 +39,7 @@ export function RunAgain(selection: Selection): ReactNode {
 }
 
 function Preview({id, onlyFailed = false}: Selection): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {go} = useRoute();
   const resource = useResource(getDraft(id, onlyFailed));
   const {busy, failure, submit} = useSubmission();
@@ -49,19 +47,19 @@ function Preview({id, onlyFailed = false}: Selection): ReactNode {
     <ResourceView resource={resource}>
       {(draft) => {
         const options = formFields.flatMap((field) =>
-          field in draft.fields ? `${say(`submit.field.${field}`)}: ${draft.fields[field]}` : [],
+          field in draft.fields ? `${t(`submit.field.${field}`)}: ${draft.fields[field]}` : [],
         );
         return (
           <Stack gap="xs">
             <DraftNotes draft={draft} />
-            {options.length > 0 && <RawText title={say('submit.options')} text={options.join('\n')} />}
-            <RawText title={say('submit.script')} text={draft.script} />
-            <span className="quiet">{say('again.overwrites')}</span>
+            {options.length > 0 && <RawText title={t('submit.options')} text={options.join('\n')} />}
+            <RawText title={t('submit.script')} text={draft.script} />
+            <span className="quiet">{t('again.overwrites')}</span>
             <SubmissionFailure failure={failure} />
             <Group justify="flex-end">
               <CopyLink id={id} onlyFailed={onlyFailed} />
               <Button loading={busy} onClick={() => void submit(submitJob(draft), (job) => go(`jobs/${job.id}`))}>
-                {say('submit.button')}
+                {t('submit.button')}
               </Button>
             </Group>
           </Stack>

@@ -13,7 +13,7 @@ import {EmptyState, Panel} from '../../shared/kit/panel.tsx';
 import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import {type Resource, useResource} from '../../shared/resource/use-resource.ts';
 import {Link} from '../../shared/route/router.tsx';
-import {useSay, useWords} from '../../shared/words/use-words.tsx';
+import {useTranslate, useWords} from '../../shared/words/use-words.tsx';
 import style from './my-overview.module.css';
 
 const jobsPerPhase = 5;
@@ -26,7 +26,7 @@ function useJobsIn(phase: JobPhase): Resource<JobPage> {
 }
 
 export function ActiveJobs(): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const [running, pending] = [useJobsIn('running'), useJobsIn('waiting')];
   const both: Resource<readonly JobPage[]> = {
     value: running.value && pending.value && [running.value, pending.value],
@@ -42,14 +42,14 @@ export function ActiveJobs(): ReactNode {
   const hasMore = both.value?.some((page) => page.total > page.jobs.length);
   return (
     <Panel
-      title={say('mine.jobs')}
+      title={t('mine.jobs')}
       flush
-      aside={hasMore ? <Link to="jobs">{say('mine.show-all', {count: formatCount(total)})}</Link> : undefined}
+      aside={hasMore ? <Link to="jobs">{t('mine.show-all', {count: formatCount(total)})}</Link> : undefined}
     >
       <ResourceView resource={both} lines={2}>
         {(pages) => (
           <>
-            {pages.some(({missing}) => missing === 'queue') && <Note level="warning">{say('jobs.queue-cut')}</Note>}
+            {pages.some(({missing}) => missing === 'queue') && <Note level="warning">{t('jobs.queue-cut')}</Note>}
             <Jobs jobs={pages.flatMap(({jobs}) => jobs)} />
           </>
         )}
@@ -59,23 +59,23 @@ export function ActiveJobs(): ReactNode {
 }
 
 function Jobs({jobs}: {readonly jobs: readonly Job[]}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {language} = useWords();
-  if (jobs.length === 0) return <EmptyState>{say('mine.no-jobs')}</EmptyState>;
+  if (jobs.length === 0) return <EmptyState>{t('mine.no-jobs')}</EmptyState>;
   const timeOf = (job: Job): string => {
-    if (job.phase !== 'waiting') return timeText(job, say, language);
-    return job.startedAt === null ? say('mine.no-start') : say('apps.expected', {time: momentText(job.startedAt)});
+    if (job.phase !== 'waiting') return timeText(job, t, language);
+    return job.startedAt === null ? t('mine.no-start') : t('apps.expected', {time: momentText(job.startedAt)});
   };
   const columns: readonly Column<Job>[] = [
     {
-      title: say('job.id'),
+      title: t('job.id'),
       nowrap: true,
       cell: ({id}) => <Link to={`jobs/${encodeURIComponent(id)}`}>{id}</Link>,
     },
-    {title: say('job.name'), cell: ({name}) => <span className={style['long']}>{name}</span>},
-    {title: say('job.state'), cell: (job) => <JobStatus job={job} />},
-    {title: say('job.partition'), cell: ({partition}) => partition ?? '–'},
-    {title: say('job.time'), nowrap: true, cell: timeOf},
+    {title: t('job.name'), cell: ({name}) => <span className={style['long']}>{name}</span>},
+    {title: t('job.state'), cell: (job) => <JobStatus job={job} />},
+    {title: t('job.partition'), cell: ({partition}) => partition ?? '–'},
+    {title: t('job.time'), nowrap: true, cell: timeOf},
   ];
   // A job that starts between the two requests is in both responses.
   const rows = jobs.filter(({id}, index) => jobs.findIndex((other) => other.id === id) === index);

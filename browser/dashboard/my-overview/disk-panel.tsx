@@ -7,16 +7,16 @@ import {momentText} from '../../shared/jobs/job-table.tsx';
 import {Panel} from '../../shared/kit/panel.tsx';
 import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import style from './my-overview.module.css';
 
 export function DiskPanel(): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   // This is not refreshed periodically, or every open tab would keep loading the shared volume.
   const resource = useResource(getDiskUsage());
-  const measured = resource.value && say('mine.measured', {time: momentText(resource.value.measuredAt)});
+  const measured = resource.value && t('mine.measured', {time: momentText(resource.value.measuredAt)});
   return (
-    <Panel title={say('mine.disk')} aside={measured ?? undefined}>
+    <Panel title={t('mine.disk')} aside={measured ?? undefined}>
       <ResourceView resource={resource} lines={3}>
         {(usage) => <Usage usage={usage} />}
       </ResourceView>
@@ -25,16 +25,16 @@ export function DiskPanel(): ReactNode {
 }
 
 function Usage({usage: {path, bytes, entries, incomplete, volume}}: {readonly usage: DiskUsage}): ReactNode {
-  const say = useSay();
-  const qualified = (amount: string): string => (incomplete === null ? amount : say('mine.at-least', {amount}));
+  const t = useTranslate();
+  const qualified = (amount: string): string => (incomplete === null ? amount : t('mine.at-least', {amount}));
   return (
     <div className={style['usage']}>
       <p className={style['amount']}>{qualified(formatBytes(bytes))}</p>
       <p className="mono">{path}</p>
-      {incomplete !== null && <p>{say(incomplete === 'too-large' ? 'mine.too-large' : 'mine.unreadable')}</p>}
-      <p className="quiet">{say('mine.entries', {count: qualified(formatCount(entries))})}</p>
+      {incomplete !== null && <p>{t(incomplete === 'too-large' ? 'mine.too-large' : 'mine.unreadable')}</p>}
+      <p className="quiet">{t('mine.entries', {count: qualified(formatCount(entries))})}</p>
       <p className="quiet">
-        {say('mine.volume', {free: formatBytes(volume.freeBytes), total: formatBytes(volume.totalBytes)})}
+        {t('mine.volume', {free: formatBytes(volume.freeBytes), total: formatBytes(volume.totalBytes)})}
       </p>
     </div>
   );

@@ -6,7 +6,7 @@ import {LevelSign} from '../../shared/kit/level-mark.tsx';
 import {PageHead} from '../../shared/kit/page-head.tsx';
 import {useFreshness, useLive} from '../../shared/live/use-live.tsx';
 import {useSession} from '../../shared/session/use-session.tsx';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import {ActiveJobs} from './active-jobs.tsx';
 import {DiskPanel} from './disk-panel.tsx';
 import style from './my-overview.module.css';
@@ -14,13 +14,13 @@ import {OpenSessions} from './open-sessions.tsx';
 import {ResourcePanel} from './resource-panel.tsx';
 
 export function MyOverviewPage(): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const hasUnixAccount = useSession().account.unix !== null;
   return (
     <>
-      <PageHead title={say('mine.title')} lead={<HealthLine />} />
+      <PageHead title={t('mine.title')} lead={<HealthLine />} />
       <div className="stack">
-        {hasUnixAccount ? <ActiveJobs /> : <Note level="warning">{say('profile.no-unix')}</Note>}
+        {hasUnixAccount ? <ActiveJobs /> : <Note level="warning">{t('profile.no-unix')}</Note>}
         {hasUnixAccount && <OpenSessions />}
         <div className={style['columns']}>
           <ResourcePanel />
@@ -33,14 +33,14 @@ export function MyOverviewPage(): ReactNode {
 
 /** A stale status is shown as unknown. */
 function HealthLine(): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {status} = useLive();
   const {kind} = useFreshness();
   const level = status !== null && kind === 'live' ? status.verdict : 'unknown';
   return (
     <span className={style['health']}>
       <LevelSign level={level} />
-      {say(kind === 'waiting' ? 'live.first' : `mine.health.${level}`)}
+      {t(kind === 'waiting' ? 'live.first' : `mine.health.${level}`)}
     </span>
   );
 }

@@ -7,7 +7,7 @@ import {useOnJobEvent} from '../../shared/jobs/job-list.tsx';
 import {EmptyState, Panel} from '../../shared/kit/panel.tsx';
 import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import {SessionList} from '../apps/session-list.tsx';
 
 export function OpenSessions(): ReactNode {
@@ -19,15 +19,15 @@ export function OpenSessions(): ReactNode {
 
 /** `SessionList` polls, which keeps a helper process running. A user without open sessions must not cost one. */
 function Sessions({apps}: {readonly apps: readonly App[]}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const resource = useResource(listSessions());
   useOnJobEvent(resource.again);
   const needsList = resource.value?.some((session) => !isSessionOver(session) || session.state === 'failed');
   if (needsList) return <SessionList apps={apps} />;
   return (
-    <Panel title={say('apps.sessions')} flush>
+    <Panel title={t('apps.sessions')} flush>
       <ResourceView resource={resource} lines={1}>
-        {() => <EmptyState>{say('mine.no-sessions')}</EmptyState>}
+        {() => <EmptyState>{t('mine.no-sessions')}</EmptyState>}
       </ResourceView>
     </Panel>
   );

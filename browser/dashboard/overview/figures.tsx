@@ -6,19 +6,19 @@ import type {Status} from '../../shared/api/status.ts';
 import {LevelSign} from '../../shared/kit/level-mark.tsx';
 import {bestTolerance, Pips} from '../../shared/kit/pips.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import style from './figures.module.css';
 
 export function Figures({status}: {readonly status: Status}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const hosts = Object.entries(status.controllers);
   const seen = hosts.filter(([, {reach}]) => reach === 'seen').length;
   return (
     <dl className={style['figures']}>
-      <Figure title={say('glance.may-lose')}>
+      <Figure title={t('glance.may-lose')}>
         <Pips left={status.tolerance['cluster'] ?? null} best={bestTolerance('', hosts.length)} />
       </Figure>
-      <Figure title={say('glance.controllers')} note={say('glance.answer', {seen, count: hosts.length})}>
+      <Figure title={t('glance.controllers')} note={t('glance.answer', {seen, count: hosts.length})}>
         {hosts.map(([host, {reach, confirmed_lost}]) => (
           <span key={host} className={style['host']}>
             <LevelSign
@@ -26,12 +26,12 @@ export function Figures({status}: {readonly status: Status}): ReactNode {
             />
             {host}
             {reach === 'lost' && (
-              <span className="quiet">{say(confirmed_lost ? 'glance.confirmed-lost' : 'glance.no-answer')}</span>
+              <span className="quiet">{t(confirmed_lost ? 'glance.confirmed-lost' : 'glance.no-answer')}</span>
             )}
           </span>
         ))}
       </Figure>
-      <Figure title={say('glance.vip')} note={status.vip.address}>
+      <Figure title={t('glance.vip')} note={status.vip.address}>
         {status.vip.owners.length === 0 ? '–' : status.vip.owners.join(' + ')}
       </Figure>
       <SlurmFigures status={status} />
@@ -40,27 +40,27 @@ export function Figures({status}: {readonly status: Status}): ReactNode {
 }
 
 function SlurmFigures({status}: {readonly status: Status}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {jobsRunning, jobsPending, gpusUsed, gpusTotal} = status.services['slurm']?.facts ?? noFacts;
   const {value, failure} = useResource(listNodes('', 0, 0), 10);
   const nodes = failure === null ? value : null;
   return (
     <>
       <Figure
-        title={say('glance.compute')}
+        title={t('glance.compute')}
         note={
           typeof gpusUsed === 'number' && typeof gpusTotal === 'number'
-            ? say('glance.gpus', {used: gpusUsed, total: gpusTotal})
+            ? t('glance.gpus', {used: gpusUsed, total: gpusTotal})
             : undefined
         }
       >
-        {nodes === null ? say('frame.not-known') : say('glance.nodes-of', {up: nodes.available, total: nodes.total})}
+        {nodes === null ? t('frame.not-known') : t('glance.nodes-of', {up: nodes.available, total: nodes.total})}
       </Figure>
       <Figure
-        title={say('glance.jobs')}
-        note={typeof jobsPending === 'number' ? say('glance.pending', {count: jobsPending}) : undefined}
+        title={t('glance.jobs')}
+        note={typeof jobsPending === 'number' ? t('glance.pending', {count: jobsPending}) : undefined}
       >
-        {typeof jobsRunning === 'number' ? say('glance.running', {count: jobsRunning}) : say('frame.not-known')}
+        {typeof jobsRunning === 'number' ? t('glance.running', {count: jobsRunning}) : t('frame.not-known')}
       </Figure>
     </>
   );

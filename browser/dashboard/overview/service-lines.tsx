@@ -6,18 +6,18 @@ import {services} from '../../../src/base/core/service.ts';
 import type {Status} from '../../shared/api/status.ts';
 import {LevelMark} from '../../shared/kit/level-mark.tsx';
 import {bestTolerance, Pips} from '../../shared/kit/pips.tsx';
-import {useSay, useWords} from '../../shared/words/use-words.tsx';
+import {useTranslate, useWords} from '../../shared/words/use-words.tsx';
 
 export function ServiceLines({status}: {readonly status: Status}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {language} = useWords();
   return (
     <table className="plain">
       <thead className="visually-hidden">
         <tr>
-          <th>{say('slurm.node-state')}</th>
-          <th>{say('glance.services')}</th>
-          <th>{say('matrix.may-lose')}</th>
+          <th>{t('slurm.node-state')}</th>
+          <th>{t('glance.services')}</th>
+          <th>{t('matrix.may-lose')}</th>
         </tr>
       </thead>
       <tbody>

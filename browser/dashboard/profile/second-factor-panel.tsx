@@ -14,12 +14,12 @@ import {useResource} from '../../shared/resource/use-resource.ts';
 import {CodeField, codeIn} from '../../shared/session/code-field.tsx';
 import {SecondFactorSetup} from '../../shared/session/second-factor-setup.tsx';
 import {useSession} from '../../shared/session/use-session.tsx';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 
 type Change = 'set-up' | 'turn-off';
 
 export function SecondFactorPanel(): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const resource = useResource(secondFactorStatus);
   const [change, setChange] = useState<Change | null>(null);
   const [setup, setSetup] = useState<Setup | null>(null);
@@ -30,7 +30,7 @@ export function SecondFactorPanel(): ReactNode {
   };
   if (resource.value?.available === false) return null;
   return (
-    <Panel title={say('factor.title')}>
+    <Panel title={t('factor.title')}>
       <ResourceView resource={resource}>
         {(status) => {
           if (setup !== null) return <SecondFactorSetup setup={setup} done={close} cancel={close} />;
@@ -45,20 +45,19 @@ export function SecondFactorPanel(): ReactNode {
 type SummaryProps = {readonly status: SecondFactorStatus; readonly choose: (change: Change) => void};
 
 function Summary({status: {enabled, required, recoveryCodesLeft}, choose}: SummaryProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   return (
     <div className="stack">
       <div>
-        {enabled ? say('factor.on', {count: recoveryCodesLeft}) : say('factor.off')}{' '}
-        {required && say('factor.required')}
+        {enabled ? t('factor.on', {count: recoveryCodesLeft}) : t('factor.off')} {required && t('factor.required')}
       </div>
       <Group gap="xs">
         <Button variant="default" onClick={() => choose('set-up')}>
-          {say(enabled ? 'factor.replace' : 'factor.set-up')}
+          {t(enabled ? 'factor.replace' : 'factor.set-up')}
         </Button>
         {enabled && !required && (
           <Button variant="default" onClick={() => choose('turn-off')}>
-            {say('factor.turn-off')}
+            {t('factor.turn-off')}
           </Button>
         )}
       </Group>
@@ -75,7 +74,7 @@ type CredentialsFormProps = {
 
 /** The credentials are required again, because the browser may have been left unattended. */
 function CredentialsForm({change, needsCode, started, close}: CredentialsFormProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {name} = useSession().account;
   const {busy, failure, order} = useMutation();
   const submit = (event: FormEvent<HTMLFormElement>): void => {
@@ -92,18 +91,18 @@ function CredentialsForm({change, needsCode, started, close}: CredentialsFormPro
       <input type="text" name="name" autoComplete="username" value={name} readOnly hidden />
       <PasswordInput
         name="password"
-        label={say('login.password')}
+        label={t('login.password')}
         error={faults.at('password')}
         autoComplete="current-password"
         autoFocus
       />
-      {needsCode && <CodeField description={say('factor.code-rule')} error={faults.at('code')} />}
+      {needsCode && <CodeField description={t('factor.code-rule')} error={faults.at('code')} />}
       <Group gap="xs">
         <Button type="submit" loading={busy}>
-          {say(change === 'set-up' ? 'factor.continue' : 'factor.turn-off')}
+          {t(change === 'set-up' ? 'factor.continue' : 'factor.turn-off')}
         </Button>
         <Button variant="default" onClick={close}>
-          {say('frame.cancel')}
+          {t('frame.cancel')}
         </Button>
       </Group>
     </form>

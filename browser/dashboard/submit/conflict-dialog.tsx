@@ -5,7 +5,7 @@ import type {ReactNode} from 'react';
 import type {Conflict} from '../../../src/base/core/slurm/submit-form.ts';
 import {DataTable} from '../../shared/kit/data-table.tsx';
 import {Dialog} from '../../shared/kit/dialog.tsx';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import type {Draft} from './draft.ts';
 
 type ConflictDialogProps = {
@@ -16,25 +16,25 @@ type ConflictDialogProps = {
 };
 
 export function ConflictDialog({conflicts, fields, send, close}: ConflictDialogProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const cleared = Object.fromEntries(conflicts.map(({field}) => [field, '']));
   return (
-    <Dialog title={say('submit.conflict')} size="lg" close={close}>
+    <Dialog title={t('submit.conflict')} size="lg" close={close}>
       <DataTable
         rows={conflicts}
         keyOf={({field}) => field}
         columns={[
-          {title: say('submit.options'), cell: ({field}) => say(`submit.field.${field}`)},
-          {title: say('submit.form'), cell: ({value}) => value},
-          {title: say('submit.script'), cell: ({directive}) => <code>{directive}</code>},
+          {title: t('submit.options'), cell: ({field}) => t(`submit.field.${field}`)},
+          {title: t('submit.form'), cell: ({value}) => value},
+          {title: t('submit.script'), cell: ({directive}) => <code>{directive}</code>},
         ]}
       />
       <Group justify="flex-end" mt="md">
         <Button variant="default" onClick={() => send({...fields, ...cleared})}>
-          {say('submit.with-script')}
+          {t('submit.with-script')}
         </Button>
         <Button variant="default" onClick={() => send(fields)}>
-          {say('submit.with-form')}
+          {t('submit.with-form')}
         </Button>
       </Group>
     </Dialog>

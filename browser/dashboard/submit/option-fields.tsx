@@ -5,7 +5,7 @@ import type {ReactNode} from 'react';
 import {conflictsOf, type FormField} from '../../../src/base/core/slurm/submit-form.ts';
 import {listPartitions} from '../../shared/api/jobs.ts';
 import {useResource} from '../../shared/resource/use-resource.ts';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import {FileChooser} from '../files/file-chooser.tsx';
 import type {Draft} from './draft.ts';
 import style from './option-fields.module.css';
@@ -17,15 +17,15 @@ type OptionFieldsProps = Draft & {
 };
 
 export function OptionFields({fields, script, change, faultAt}: OptionFieldsProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const partitions = useResource(listPartitions()).value ?? [];
   const conflicts = conflictsOf(trimmed(fields), script);
   const field = (name: FormField) => {
     const conflict = conflicts.find((each) => each.field === name);
     return {
       name,
-      label: say(`submit.field.${name}`),
-      description: conflict && say('submit.overrides', conflict),
+      label: t(`submit.field.${name}`),
+      description: conflict && t('submit.overrides', conflict),
       inputWrapperOrder: ['label' as const, 'input' as const, 'description' as const, 'error' as const],
       value: fields[name] ?? '',
       onChange: (event: {currentTarget: {value: string}}) => change({...fields, [name]: event.currentTarget.value}),
@@ -44,7 +44,7 @@ export function OptionFields({fields, script, change, faultAt}: OptionFieldsProp
         {...field('partition')}
         className={wide}
         data={[
-          {value: '', label: say('submit.partition-default')},
+          {value: '', label: t('submit.partition-default')},
           ...(isListed ? [] : [{value: partition, label: partition}]),
           ...partitions.map(({name, up}) => ({value: name, label: name, disabled: !up})),
         ]}
@@ -53,9 +53,9 @@ export function OptionFields({fields, script, change, faultAt}: OptionFieldsProp
       <TextInput {...field('tasks')} inputMode="numeric" />
       <TextInput {...field('cpusPerTask')} inputMode="numeric" />
       <TextInput {...field('gpus')} inputMode="numeric" />
-      <TextInput {...field('memory')} placeholder={say('submit.memory-rule')} />
-      <TextInput {...field('array')} placeholder={say('submit.array-rule')} />
-      <TextInput {...field('timeLimit')} placeholder={say('submit.time-rule')} className={wide} />
+      <TextInput {...field('memory')} placeholder={t('submit.memory-rule')} />
+      <TextInput {...field('array')} placeholder={t('submit.array-rule')} />
+      <TextInput {...field('timeLimit')} placeholder={t('submit.time-rule')} className={wide} />
       <TextInput
         {...field('workDir')}
         className={wide}

@@ -7,7 +7,7 @@ import {formatBytes} from '../../../src/base/core/quantity.ts';
 import {readText} from '../../shared/api/file-contents.ts';
 import {FailureNote} from '../../shared/kit/failure-note.tsx';
 import {useMutation} from '../../shared/resource/use-mutation.ts';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import {FileChooser} from '../files/file-chooser.tsx';
 
 /** The default limit of slurmctld (max_script_size in slurm.conf). */
@@ -20,13 +20,13 @@ type ScriptFieldProps = {
 };
 
 export function ScriptField({script, fault, change}: ScriptFieldProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const [fileFault, setFileFault] = useState<string | null>(null);
   const {failure, order} = useMutation();
   const resetInput = useRef<() => void>(null);
   const choose = async (file: File | null): Promise<void> => {
     if (file === null) return;
-    setFileFault(file.size > maxScriptBytes ? say('submit.too-large', {limit: formatBytes(maxScriptBytes)}) : null);
+    setFileFault(file.size > maxScriptBytes ? t('submit.too-large', {limit: formatBytes(maxScriptBytes)}) : null);
     if (file.size <= maxScriptBytes) change(await file.text());
     // A browser reports no change if the same file is chosen again.
     resetInput.current?.();
@@ -34,7 +34,7 @@ export function ScriptField({script, fault, change}: ScriptFieldProps): ReactNod
   const load = (path: string): Promise<void> =>
     order(readText(path, 'start'), ({text, isWhole, isUtf8}) => {
       const isUsable = text !== null && isWhole && isUtf8;
-      setFileFault(isUsable ? null : say('submit.not-loaded', {path}));
+      setFileFault(isUsable ? null : t('submit.not-loaded', {path}));
       if (isUsable) change(text);
     });
   const press = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
@@ -45,8 +45,8 @@ export function ScriptField({script, fault, change}: ScriptFieldProps): ReactNod
   return (
     <>
       <Textarea
-        label={say('submit.script')}
-        description={say('submit.script-rule')}
+        label={t('submit.script')}
+        description={t('submit.script-rule')}
         error={fileFault ?? fault}
         value={script}
         onChange={(event) => {
@@ -73,13 +73,13 @@ export function ScriptField({script, fault, change}: ScriptFieldProps): ReactNod
           <FileButton resetRef={resetInput} onChange={(file) => void choose(file)}>
             {(props) => (
               <Button {...props} variant="default" size="xs">
-                {say('submit.choose')}
+                {t('submit.choose')}
               </Button>
             )}
           </FileButton>
           <FileChooser kind="file" choose={(path) => void load(path)} />
         </Group>
-        <span className="quiet">{say('submit.keys')}</span>
+        <span className="quiet">{t('submit.keys')}</span>
       </Group>
       {failure !== null && <FailureNote failure={failure} />}
     </>

@@ -13,7 +13,7 @@ import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {useRoute} from '../../shared/route/router.tsx';
 import {useSession} from '../../shared/session/use-session.tsx';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import {ConflictDialog} from './conflict-dialog.tsx';
 import {type Draft, readDraft, writeDraft} from './draft.ts';
 import {DraftNotes} from './draft-notes.tsx';
@@ -23,16 +23,16 @@ import style from './submit-page.module.css';
 import {SubmissionFailure, useSubmission} from './use-submission.tsx';
 
 export function SubmitPage(): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {account} = useSession();
   // The form removes the job from the address at the first edit, so that a reload keeps the edit.
   const [query] = useState(useRoute().query);
   const job = query.get('job');
   const copy = useResource(job === null ? null : getDraft(job, query.get('tasks') === 'failed'));
-  if (account.unix === null) return <Note level="warning">{say('profile.no-unix')}</Note>;
+  if (account.unix === null) return <Note level="warning">{t('profile.no-unix')}</Note>;
   return (
     <>
-      <PageHead title={say('submit.title')} lead={say('submit.lead')} />
+      <PageHead title={t('submit.title')} lead={t('submit.lead')} />
       {job === null ? (
         <SubmitForm />
       ) : (
@@ -50,7 +50,7 @@ export function SubmitPage(): ReactNode {
 }
 
 function SubmitForm({copy}: {readonly copy?: Draft}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {go, query} = useRoute();
   const [draft, setDraft] = useState(() => copy ?? readDraft());
   const [lacksShebang, setLacksShebang] = useState(false);
@@ -81,18 +81,18 @@ function SubmitForm({copy}: {readonly copy?: Draft}): ReactNode {
   return (
     <>
       <form className={style['columns']} onSubmit={check} noValidate>
-        <Panel title={say('submit.script')}>
+        <Panel title={t('submit.script')}>
           <ScriptField
             script={draft.script}
-            fault={lacksShebang ? say('submit.no-shebang') : null}
+            fault={lacksShebang ? t('submit.no-shebang') : null}
             change={(script) => change({script})}
           />
         </Panel>
-        <Panel title={say('submit.options')}>
+        <Panel title={t('submit.options')}>
           <OptionFields {...draft} change={(fields) => change({fields})} faultAt={faults.at} />
           <SubmissionFailure failure={faults.rest} />
           <Button type="submit" loading={busy} mt="md" fullWidth>
-            {say('submit.button')}
+            {t('submit.button')}
           </Button>
         </Panel>
       </form>

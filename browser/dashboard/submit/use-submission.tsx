@@ -4,7 +4,7 @@ import {type ReactNode, useRef, useState} from 'react';
 import {type ApiRequest, callApi} from '../../shared/api/call-api.ts';
 import {codeOf, type Failure} from '../../shared/api/failure.ts';
 import {FailureNote, Note} from '../../shared/kit/failure-note.tsx';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 
 /** The idempotency key of a submission whose result has not arrived. It survives a reload. */
 const storageKey = 'hpcha:submission-key';
@@ -34,8 +34,8 @@ export function useSubmission() {
 }
 
 export function SubmissionFailure({failure}: {readonly failure: Failure | null}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   if (failure === null) return null;
   const isUnanswered = failure.kind === 'network' || failure.kind === 'timeout' || codeOf(failure) === 'unavailable';
-  return isUnanswered ? <Note level="warning">{say('submit.unanswered')}</Note> : <FailureNote failure={failure} />;
+  return isUnanswered ? <Note level="warning">{t('submit.unanswered')}</Note> : <FailureNote failure={failure} />;
 }

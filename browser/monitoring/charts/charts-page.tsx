@@ -5,7 +5,7 @@ import {useEffect, useState} from 'react';
 import {ChoiceRow} from '../../shared/kit/choice-row.tsx';
 import {PageHead} from '../../shared/kit/page-head.tsx';
 import {useRoute} from '../../shared/route/router.tsx';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import {charts} from './chart-table.ts';
 import style from './charts-page.module.css';
 import {HistoryChart} from './history-chart.tsx';
@@ -15,7 +15,7 @@ const secondsOf = {hour: 3600, day: 24 * 3600, week: 7 * 24 * 3600} as const;
 const services = ['all', 'cluster', 'host', 'glusterfs', 'mariadb', 'redis', 'slurm'] as const;
 
 export function ChartsPage(): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {query} = useRoute();
   const [range, setRange] = useState<(typeof ranges)[number]>('hour');
   const [service, setService] = useState(() => services.find((one) => one === query.get('service')) ?? 'all');
@@ -23,18 +23,18 @@ export function ChartsPage(): ReactNode {
   const span = {from: now - secondsOf[range], to: now};
   return (
     <>
-      <PageHead title={say('charts.title')} lead={say('charts.lead')}>
+      <PageHead title={t('charts.title')} lead={t('charts.lead')}>
         <ChoiceRow
-          label={say('matrix.service')}
+          label={t('matrix.service')}
           options={services}
-          word={(one) => (one === 'all' ? say('frame.all') : one === 'cluster' ? say('chart.cluster') : one)}
+          word={(one) => (one === 'all' ? t('frame.all') : one === 'cluster' ? t('chart.cluster') : one)}
           chosen={service}
           choose={setService}
         />
         <ChoiceRow
-          label={say('charts.range')}
+          label={t('charts.range')}
           options={ranges}
-          word={(one) => say(`charts.${one}`)}
+          word={(one) => t(`charts.${one}`)}
           chosen={range}
           choose={setRange}
         />

@@ -11,7 +11,7 @@ import {EmptyState, Panel} from '../../shared/kit/panel.tsx';
 import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import type {Resource} from '../../shared/resource/use-resource.ts';
 import {useResource} from '../../shared/resource/use-resource.ts';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import type {ChartLines} from './chart-lines.ts';
 import {chartLines, figuresOf} from './chart-lines.ts';
 import type {ChartEntry} from './chart-table.ts';
@@ -20,19 +20,19 @@ import style from './history-chart.module.css';
 type Span = {readonly from: number; readonly to: number};
 
 export function HistoryChart({chart, span}: {readonly chart: ChartEntry; readonly span: Span}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const resource = usePreviousWhileLoading(
     useResource(getHistory({metric: chart.metric, where: chart.where, ...span})),
   );
   return (
-    <Panel title={say(chart.title)}>
+    <Panel title={t(chart.title)}>
       <ResourceView resource={resource} lines={5}>
         {(history) => {
-          const lines = chartLines(history, chart.by, say('chart.cluster'));
-          if (lines.rows.length === 0) return <EmptyState>{say('charts.empty')}</EmptyState>;
+          const lines = chartLines(history, chart.by, t('chart.cluster'));
+          if (lines.rows.length === 0) return <EmptyState>{t('charts.empty')}</EmptyState>;
           return (
             <>
-              <Drawing lines={lines} span={span} format={chart.format} title={say(chart.title)} />
+              <Drawing lines={lines} span={span} format={chart.format} title={t(chart.title)} />
               <Figures lines={lines} format={chart.format} />
             </>
           );
@@ -119,16 +119,16 @@ function Drawing({lines, span, format, title}: DrawingProps): ReactNode {
 }
 
 function Figures({lines, format}: {readonly lines: ChartLines; readonly format: (value: number) => string}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const text = (value: number | null): string => (value === null ? '–' : format(value));
   return (
     <table className={style['figures']}>
       <thead>
         <tr>
-          <th scope="col">{say('charts.series')}</th>
-          <th scope="col">{say('charts.last')}</th>
-          <th scope="col">{say('charts.least')}</th>
-          <th scope="col">{say('charts.most')}</th>
+          <th scope="col">{t('charts.series')}</th>
+          <th scope="col">{t('charts.last')}</th>
+          <th scope="col">{t('charts.least')}</th>
+          <th scope="col">{t('charts.most')}</th>
         </tr>
       </thead>
       <tbody>

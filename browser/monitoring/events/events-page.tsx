@@ -12,11 +12,11 @@ import {EmptyState, Panel} from '../../shared/kit/panel.tsx';
 import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import {useLive} from '../../shared/live/use-live.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
-import {useSay} from '../../shared/words/use-words.tsx';
+import {useTranslate} from '../../shared/words/use-words.tsx';
 import {OpenAlert} from './open-alert.tsx';
 
 export function EventsPage(): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {events} = useLive();
   const [filter, setFilter] = useState<{text: string; show: (typeof alertChoices)[number]}>({text: '', show: 'all'});
   const pages = useCursorPages(filter);
@@ -28,17 +28,17 @@ export function EventsPage(): ReactNode {
   }, [newestAlert, again]);
   return (
     <>
-      <PageHead title={say('events.title')} lead={say('events.lead')}>
+      <PageHead title={t('events.title')} lead={t('events.lead')}>
         <FilterField
           size="sm"
-          label={say('events.filter')}
+          label={t('events.filter')}
           value={filter.text}
           change={(text) => setFilter({...filter, text})}
         />
         <ChoiceRow
-          label={say('events.alerts')}
+          label={t('events.alerts')}
           options={alertChoices}
-          word={(one) => say(`events.show-${one}`)}
+          word={(one) => t(`events.show-${one}`)}
           chosen={filter.show}
           choose={(show) => setFilter({...filter, show})}
         />
@@ -47,19 +47,19 @@ export function EventsPage(): ReactNode {
         <ResourceView resource={resource}>
           {({alerts, next}) => (
             <Panel
-              title={say('events.alerts')}
+              title={t('events.alerts')}
               flush
               tone={alerts.some(({acknowledged}) => acknowledged === null) ? 'warning' : undefined}
               aside={pages.buttons(next)}
             >
-              {alerts.length === 0 && <EmptyState>{say('events.no-alerts')}</EmptyState>}
+              {alerts.length === 0 && <EmptyState>{t('events.no-alerts')}</EmptyState>}
               {alerts.map((alert) => (
                 <OpenAlert key={alert.id} alert={alert} seen={alert.acknowledged} said={again} />
               ))}
             </Panel>
           )}
         </ResourceView>
-        <Panel title={say('events.all')} flush>
+        <Panel title={t('events.all')} flush>
           <EventList events={events} />
         </Panel>
       </div>

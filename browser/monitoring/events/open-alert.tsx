@@ -13,13 +13,13 @@ import {eventLevel, eventPlace, eventText} from '../../shared/events/event-words
 import {localOffset} from '../../shared/events/local-time.ts';
 import {LevelMark} from '../../shared/kit/level-mark.tsx';
 import {useSession} from '../../shared/session/use-session.tsx';
-import {useSay, useWords} from '../../shared/words/use-words.tsx';
+import {useTranslate, useWords} from '../../shared/words/use-words.tsx';
 import style from './open-alert.module.css';
 
 type OpenAlertProps = {readonly alert: LiveEvent; readonly seen: Acknowledged | null; readonly said: () => void};
 
 export function OpenAlert({alert: {id, event}, seen, said}: OpenAlertProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {language} = useWords();
   const {account} = useSession();
   const [asking, setAsking] = useState(false);
@@ -27,22 +27,22 @@ export function OpenAlert({alert: {id, event}, seen, said}: OpenAlertProps): Rea
   const submit = async (submitted: FormEvent<HTMLFormElement>): Promise<void> => {
     submitted.preventDefault();
     const comment = String(new FormData(submitted.currentTarget).get('comment') ?? '').trim();
-    if (comment === '') return setFault(say('alerts.comment-needed'));
+    if (comment === '') return setFault(t('alerts.comment-needed'));
     const response = await callApi(acknowledgeAlert(id, comment));
     if (response.kind === 'ok') said();
-    else setFault(failureText(response.failure, say).what);
+    else setFault(failureText(response.failure, t).what);
   };
   return (
     <article className={style['alert']} data-seen={seen !== null}>
       <LevelMark level={eventLevel(event)} />
       <div>
-        <p>{eventText(event, language, say)}</p>
+        <p>{eventText(event, language, t)}</p>
         <p className="quiet">
-          {eventPlace(event, say)} · {formatMoment(event.at, Date.now(), localOffset(event.at))}
+          {eventPlace(event, t)} · {formatMoment(event.at, Date.now(), localOffset(event.at))}
         </p>
         {seen !== null && (
           <p>
-            {say('alerts.acknowledged', {
+            {t('alerts.acknowledged', {
               by: seen.by,
               clock: formatMoment(seen.at, Date.now(), localOffset(seen.at)),
               comment: seen.comment,
@@ -53,18 +53,18 @@ export function OpenAlert({alert: {id, event}, seen, said}: OpenAlertProps): Rea
           <form onSubmit={(submitted) => void submit(submitted)} className={style['form']}>
             <TextInput
               name="comment"
-              label={say('alerts.comment')}
+              label={t('alerts.comment')}
               error={fault}
-              description={say('events.kept', {by: account.name})}
+              description={t('events.kept', {by: account.name})}
               autoFocus
             />
-            <Button type="submit">{say('events.acknowledge')}</Button>
+            <Button type="submit">{t('events.acknowledge')}</Button>
           </form>
         )}
       </div>
       {seen === null && !asking && hasRole(account.role, 'operator') && (
         <Button variant="default" size="xs" onClick={() => setAsking(true)}>
-          {say('events.acknowledge')}
+          {t('events.acknowledge')}
         </Button>
       )}
     </article>

@@ -11,12 +11,12 @@ import {ChoiceRow} from '../../shared/kit/choice-row.tsx';
 import {PageHead} from '../../shared/kit/page-head.tsx';
 import {EmptyState, Panel} from '../../shared/kit/panel.tsx';
 import {localizedFinding} from '../../shared/words/localized-findings.ts';
-import {useSay, useWords} from '../../shared/words/use-words.tsx';
+import {useTranslate, useWords} from '../../shared/words/use-words.tsx';
 
 const levels = ['all', 'critical', 'unknown', 'warning', 'info'] as const;
 
 export function FindingsPage(): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {language} = useWords();
   const [level, setLevel] = useState<(typeof levels)[number]>('all');
   const [text, setText] = useState('');
@@ -25,19 +25,19 @@ export function FindingsPage(): ReactNode {
     `${finding.code} ${finding.where} ${finding.service ?? ''} ${localizedFinding(language, finding)}`
       .toLowerCase()
       .includes(text.trim().toLowerCase());
-  const word = (one: FindingLevel | 'all'): string => (one === 'all' ? say('frame.all') : say(`level.${one}`));
+  const word = (one: FindingLevel | 'all'): string => (one === 'all' ? t('frame.all') : t(`level.${one}`));
   return (
     <>
-      <PageHead title={say('findings.title')} lead={say('findings.lead')}>
+      <PageHead title={t('findings.title')} lead={t('findings.lead')}>
         <TextInput
           data-filter
           type="search"
-          aria-label={say('findings.filter')}
-          placeholder={say('findings.filter')}
+          aria-label={t('findings.filter')}
+          placeholder={t('findings.filter')}
           value={text}
           onChange={(event) => setText(event.currentTarget.value)}
         />
-        <ChoiceRow label={say('findings.level')} options={levels} word={word} chosen={level} choose={setLevel} />
+        <ChoiceRow label={t('findings.level')} options={levels} word={word} chosen={level} choose={setLevel} />
       </PageHead>
       <LiveBody>
         {({findings}) => {
@@ -45,12 +45,12 @@ export function FindingsPage(): ReactNode {
           const hidden = findings.length - shown.length;
           return (
             <Panel
-              title={say('findings.title')}
+              title={t('findings.title')}
               flush
-              aside={hidden > 0 && <span>{say('findings.hidden', {count: hidden})}</span>}
+              aside={hidden > 0 && <span>{t('findings.hidden', {count: hidden})}</span>}
             >
               {shown.length === 0 && hidden > 0 ? (
-                <EmptyState>{say('findings.hidden', {count: hidden})}</EmptyState>
+                <EmptyState>{t('findings.hidden', {count: hidden})}</EmptyState>
               ) : (
                 <FindingList findings={shown} />
               )}

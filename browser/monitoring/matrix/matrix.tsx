@@ -7,25 +7,25 @@ import type {CellStatus, Status} from '../../shared/api/status.ts';
 import {LevelMark, LevelSign} from '../../shared/kit/level-mark.tsx';
 import {bestTolerance, Pips} from '../../shared/kit/pips.tsx';
 import {Link} from '../../shared/route/router.tsx';
-import {useSay, useTimeWords, useWords} from '../../shared/words/use-words.tsx';
+import {useTimeWords, useTranslate, useWords} from '../../shared/words/use-words.tsx';
 import style from './matrix.module.css';
 
 export function Matrix({status}: {readonly status: Status}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const hosts = Object.keys(status.controllers);
   return (
     <div className={style['place']}>
       <table className={style['matrix']}>
         <thead>
           <tr>
-            <th scope="col">{say('matrix.service')}</th>
+            <th scope="col">{t('matrix.service')}</th>
             {hosts.map((host) => (
               <th scope="col" key={host} className={style['host']}>
                 <HostHead host={host} status={status} />
               </th>
             ))}
-            <th scope="col">{say('matrix.may-lose')}</th>
-            <th scope="col">{say('matrix.line')}</th>
+            <th scope="col">{t('matrix.may-lose')}</th>
+            <th scope="col">{t('matrix.line')}</th>
           </tr>
         </thead>
         <tbody>
@@ -57,7 +57,7 @@ function HostHead({host, status}: {readonly host: string; readonly status: Statu
 type ServiceRowProps = {readonly service: ServiceId; readonly hosts: readonly string[]; readonly status: Status};
 
 function ServiceRow({service, hosts, status}: ServiceRowProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {language} = useWords();
   const verdict = status.services[service];
   if (verdict === undefined) return null;
@@ -74,7 +74,7 @@ function ServiceRow({service, hosts, status}: ServiceRowProps): ReactNode {
           <HostCell cell={verdict.controllers[host]} now={status.at} />
         </td>
       ))}
-      <td data-label={say('matrix.may-lose')}>
+      <td data-label={t('matrix.may-lose')}>
         {left === undefined ? (
           <span className="quiet">–</span>
         ) : (
@@ -91,13 +91,12 @@ function ServiceRow({service, hosts, status}: ServiceRowProps): ReactNode {
 /** A lost reading shows how long it has been lost. */
 function HostCell({cell, now}: {readonly cell: CellStatus | undefined; readonly now: number}): ReactNode {
   const time = useTimeWords();
-  const say = useSay();
+  const t = useTranslate();
   const {language} = useWords();
-  if (cell === undefined) return <span className="quiet">{say('cell.nothing')}</span>;
+  if (cell === undefined) return <span className="quiet">{t('cell.nothing')}</span>;
   const word = translate(cell.word, language);
   if (cell.reading !== 'lost')
-    return <LevelMark level={cell.verdict} word={word === '' ? say(`level.${cell.verdict}`) : word} />;
-  const lost =
-    cell.at === null ? say('cell.lost-never') : say('cell.lost', {age: time.age(Math.max(0, now - cell.at))});
+    return <LevelMark level={cell.verdict} word={word === '' ? t(`level.${cell.verdict}`) : word} />;
+  const lost = cell.at === null ? t('cell.lost-never') : t('cell.lost', {age: time.age(Math.max(0, now - cell.at))});
   return <LevelMark level={cell.verdict === 'ok' ? 'unknown' : cell.verdict} word={lost} />;
 }

@@ -6,13 +6,13 @@ import {formatAge} from '../../../src/base/core/quantity.ts';
 import type {CellStatus, ServiceStatus} from '../../shared/api/status.ts';
 import {factTitle, factValue} from '../../shared/facts/fact-words.ts';
 import {LevelMark} from '../../shared/kit/level-mark.tsx';
-import {useSay, useWords} from '../../shared/words/use-words.tsx';
+import {useTranslate, useWords} from '../../shared/words/use-words.tsx';
 import style from './fact-table.module.css';
 
 type FactTableProps = {readonly name: string; readonly service: ServiceStatus; readonly now: number};
 
 export function FactTable({name, service, now}: FactTableProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {language} = useWords();
   const cells = Object.entries(service.controllers);
   const keys = [...new Set(cells.flatMap(([, cell]) => Object.keys(cell.facts)))];
@@ -20,7 +20,7 @@ export function FactTable({name, service, now}: FactTableProps): ReactNode {
     <table className={`plain ${style['facts']}`}>
       <thead>
         <tr>
-          <th scope="col">{say('services.fact')}</th>
+          <th scope="col">{t('services.fact')}</th>
           {cells.map(([host]) => (
             <th scope="col" key={host}>
               {host}
@@ -30,7 +30,7 @@ export function FactTable({name, service, now}: FactTableProps): ReactNode {
       </thead>
       <tbody>
         <tr>
-          <th scope="row">{say('service.state')}</th>
+          <th scope="row">{t('service.state')}</th>
           {cells.map(([host, cell]) => (
             <td key={host}>
               <LevelMark level={cell.verdict} word={translate(cell.word, language)} />
@@ -38,9 +38,9 @@ export function FactTable({name, service, now}: FactTableProps): ReactNode {
           ))}
         </tr>
         <tr>
-          <th scope="row">{say('service.as-of')}</th>
+          <th scope="row">{t('service.as-of')}</th>
           {cells.map(([host, cell]) => (
-            <td key={host}>{readAt(cell, now, say('frame.never'), (age) => say('frame.ago', {age}))}</td>
+            <td key={host}>{readAt(cell, now, t('frame.never'), (age) => t('frame.ago', {age}))}</td>
           ))}
         </tr>
         {keys.map((key) => (

@@ -11,19 +11,19 @@ import {LevelMark} from '../../shared/kit/level-mark.tsx';
 import {PageHead} from '../../shared/kit/page-head.tsx';
 import {EmptyState, Panel} from '../../shared/kit/panel.tsx';
 import {bestTolerance, Pips} from '../../shared/kit/pips.tsx';
-import {useSay, useWords} from '../../shared/words/use-words.tsx';
+import {useTranslate, useWords} from '../../shared/words/use-words.tsx';
 import {FactTable} from './fact-table.tsx';
 import style from './service-page.module.css';
 
 export function ServicePage({name}: {readonly name: string}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   return (
     <>
       <PageHead title={name} />
       <LiveBody>
         {(status) => {
           const service = status.services[name];
-          if (service === undefined) return <Note level="unknown">{say('services.none', {name})}</Note>;
+          if (service === undefined) return <Note level="unknown">{t('services.none', {name})}</Note>;
           return <ServiceParts name={name} service={service} status={status} />;
         }}
       </LiveBody>
@@ -34,7 +34,7 @@ export function ServicePage({name}: {readonly name: string}): ReactNode {
 type ServicePartsProps = {readonly name: string; readonly service: ServiceStatus; readonly status: Status};
 
 function ServiceParts({name, service, status}: ServicePartsProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {language} = useWords();
   const findings = status.findings.filter((finding) => finding.service === name);
   const members = Object.values(service.controllers).filter(({verdict}) => verdict !== 'none').length;
@@ -47,19 +47,19 @@ function ServiceParts({name, service, status}: ServicePartsProps): ReactNode {
         <span>{translate(service.line, language)}</span>
         {left !== undefined && (
           <span className={style['lose']}>
-            {say('matrix.may-lose')} <Pips left={left} best={bestTolerance(name, members)} />
+            {t('matrix.may-lose')} <Pips left={left} best={bestTolerance(name, members)} />
           </span>
         )}
       </div>
-      <Panel title={say('findings.title')} flush>
+      <Panel title={t('findings.title')} flush>
         {findings.length === 0 ? (
-          <EmptyState>{say('service.no-findings', {service: name})}</EmptyState>
+          <EmptyState>{t('service.no-findings', {service: name})}</EmptyState>
         ) : (
           <FindingList findings={findings} />
         )}
       </Panel>
       {shared.length > 0 && (
-        <Panel title={say('services.of-cluster')}>
+        <Panel title={t('services.of-cluster')}>
           <dl className={style['shared']}>
             {shared.map((key) => (
               <div key={key}>
@@ -70,9 +70,9 @@ function ServiceParts({name, service, status}: ServicePartsProps): ReactNode {
           </dl>
         </Panel>
       )}
-      <Panel title={say('services.facts')} flush>
+      <Panel title={t('services.facts')} flush>
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
-        <section className={style['scroll']} tabIndex={0} aria-label={`${name}: ${say('services.fact')}`}>
+        <section className={style['scroll']} tabIndex={0} aria-label={`${name}: ${t('services.fact')}`}>
           <FactTable name={name} service={service} now={status.at} />
         </section>
       </Panel>

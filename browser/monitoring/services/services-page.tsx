@@ -7,15 +7,15 @@ import {LiveBody} from '../../shared/frame/live-body.tsx';
 import {LevelMark} from '../../shared/kit/level-mark.tsx';
 import {PageHead} from '../../shared/kit/page-head.tsx';
 import {Link} from '../../shared/route/router.tsx';
-import {useSay, useWords} from '../../shared/words/use-words.tsx';
+import {useTranslate, useWords} from '../../shared/words/use-words.tsx';
 import style from './services-page.module.css';
 
 export function ServicesPage(): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {language} = useWords();
   return (
     <>
-      <PageHead title={say('services.title')} />
+      <PageHead title={t('services.title')} />
       <LiveBody>
         {(status) => (
           <ul className={style['doors']}>

@@ -50,24 +50,24 @@ export function ownFailure(code: string, what: string): Failure {
   return {kind: 'told', status: 409, code, where: 'page', what, hint: null, retryAfter: null};
 }
 
-type Say = (id: TextId, params?: Readonly<Record<string, string | number>>) => string;
+type Translate = (id: TextId, params?: Readonly<Record<string, string | number>>) => string;
 
-export function failureText(failure: Failure, say: Say): {readonly what: string; readonly hint: string | null} {
+export function failureText(failure: Failure, t: Translate): {readonly what: string; readonly hint: string | null} {
   switch (failure.kind) {
     case 'told': {
       // The service names an invalid field as the API does. The fields of a template keep the names of their author.
       const label = `input.${failure.field?.replace(/^(options|template|slurm)\./g, '')}`;
       const isNamed = failure.expected !== undefined && isTextId(label);
-      return {what: isNamed ? `${say(label)}: ${failure.expected}` : failure.what, hint: failure.hint};
+      return {what: isNamed ? `${t(label)}: ${failure.expected}` : failure.what, hint: failure.hint};
     }
     case 'network':
-      return {what: say('failure.network'), hint: say('failure.network-hint')};
+      return {what: t('failure.network'), hint: t('failure.network-hint')};
     case 'timeout':
-      return {what: say('failure.timeout', {seconds: failure.seconds}), hint: say('failure.network-hint')};
+      return {what: t('failure.timeout', {seconds: failure.seconds}), hint: t('failure.network-hint')};
     case 'shape':
-      return {what: say('failure.shape', {where: failure.where}), hint: say('failure.reload-hint')};
+      return {what: t('failure.shape', {where: failure.where}), hint: t('failure.reload-hint')};
     case 'status':
-      return {what: say('failure.status', {status: failure.status}), hint: null};
+      return {what: t('failure.status', {status: failure.status}), hint: null};
   }
 }
 

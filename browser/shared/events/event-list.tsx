@@ -6,15 +6,15 @@ import type {LiveEvent} from '../api/live-frames.ts';
 import {LevelSign} from '../kit/level-mark.tsx';
 import {EmptyState} from '../kit/panel.tsx';
 import {textIfAny} from '../words/catalogue.ts';
-import {useSay, useWords} from '../words/use-words.tsx';
+import {useTranslate, useWords} from '../words/use-words.tsx';
 import style from './event-list.module.css';
 import {eventLevel, eventPlace, eventText} from './event-words.ts';
 import {localOffset} from './local-time.ts';
 
 export function EventList({events}: {readonly events: readonly LiveEvent[]}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {language} = useWords();
-  if (events.length === 0) return <EmptyState>{say('glance.no-events')}</EmptyState>;
+  if (events.length === 0) return <EmptyState>{t('glance.no-events')}</EmptyState>;
   return (
     <ol className={style['list']}>
       {events.map(({id, event}) => {
@@ -28,8 +28,8 @@ export function EventList({events}: {readonly events: readonly LiveEvent[]}): Re
               <LevelSign level={level} />
               <span className="visually-hidden">{textIfAny(language, `level.${level}`)}</span>
             </span>
-            <span className={style['what']}>{eventText(event, language, say)}</span>
-            <span className={style['where']}>{eventPlace(event, say)}</span>
+            <span className={style['what']}>{eventText(event, language, t)}</span>
+            <span className={style['where']}>{eventPlace(event, t)}</span>
           </li>
         );
       })}

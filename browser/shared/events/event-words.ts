@@ -5,7 +5,7 @@ import type {Language} from '../../../src/base/core/message.ts';
 import type {EventBody} from '../api/live-frames.ts';
 import {textIfAny} from '../words/catalogue.ts';
 import {localizedFinding} from '../words/localized-findings.ts';
-import type {Say} from '../words/use-words.tsx';
+import type {Translate} from '../words/use-words.tsx';
 
 export function eventLevel(event: EventBody): FindingLevel {
   switch (event.kind) {
@@ -34,11 +34,11 @@ const runLevels: Readonly<Record<string, FindingLevel>> = {
   unknown: 'unknown',
 };
 
-export function eventText(event: EventBody, language: Language, say: Say): string {
+export function eventText(event: EventBody, language: Language, t: Translate): string {
   switch (event.kind) {
     case 'alert': {
       // A resolved alert carries only its code, without the parameters that its message needs.
-      if (event.level === null && event.what === '') return say('events.over', {what: event.code});
+      if (event.level === null && event.what === '') return t('events.over', {what: event.code});
       const what = localizedFinding(language, {
         ...event,
         level: 'info',
@@ -49,21 +49,21 @@ export function eventText(event: EventBody, language: Language, say: Say): strin
         follows: null,
         story: null,
       });
-      return event.level === null ? say('events.over', {what}) : what;
+      return event.level === null ? t('events.over', {what}) : what;
     }
     case 'job': {
       const {job, name, state, was} = event;
-      return was === null ? say('events.job', {job, name, state}) : say('events.job-from', {job, name, was, state});
+      return was === null ? t('events.job', {job, name, state}) : t('events.job-from', {job, name, was, state});
     }
     case 'run': {
       const state = textIfAny(language, `run.state.${event.state}`) ?? event.state;
-      return say('events.run', {title: event.title === '' ? event.runId : event.title, state});
+      return t('events.run', {title: event.title === '' ? event.runId : event.title, state});
     }
   }
 }
 
 /** Returns the location of an alert, or the user of a job or run. */
-export function eventPlace(event: EventBody, say: Say): string {
-  if (event.kind === 'alert') return event.where === 'cluster' ? say('finding.cluster') : event.where;
+export function eventPlace(event: EventBody, t: Translate): string {
+  if (event.kind === 'alert') return event.where === 'cluster' ? t('finding.cluster') : event.where;
   return event.kind === 'job' ? event.user : event.operator;
 }

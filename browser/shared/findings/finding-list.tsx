@@ -9,15 +9,15 @@ import {LevelMark} from '../kit/level-mark.tsx';
 import {EmptyState} from '../kit/panel.tsx';
 import {RawText} from '../kit/raw-text.tsx';
 import {localizedFinding, localizedRule} from '../words/localized-findings.ts';
-import {useSay, useWords} from '../words/use-words.tsx';
+import {useTranslate, useWords} from '../words/use-words.tsx';
 import style from './finding-list.module.css';
 import {Remedy} from './remedy.tsx';
 
 type FindingListProps = {readonly findings: readonly FindingStatus[]; readonly limit?: number};
 
 export function FindingList({findings, limit = 500}: FindingListProps): ReactNode {
-  const say = useSay();
-  if (findings.length === 0) return <EmptyState>{say('finding.none')}</EmptyState>;
+  const t = useTranslate();
+  if (findings.length === 0) return <EmptyState>{t('finding.none')}</EmptyState>;
   const effectsOf = ({heads}: FindingStatus) => findings.filter(({follows}) => follows !== null && follows === heads);
   const folded = new Set(findings.flatMap(effectsOf));
   const causes = findings
@@ -40,7 +40,7 @@ export function FindingList({findings, limit = 500}: FindingListProps): ReactNod
       </ul>
       {left > 0 && (
         <EmptyState>
-          <a href="/monitoring/findings">{say('finding.more', {count: left})}</a>
+          <a href="/monitoring/findings">{t('finding.more', {count: left})}</a>
         </EmptyState>
       )}
     </>
@@ -54,7 +54,7 @@ function OneFinding({
   readonly finding: FindingStatus;
   readonly effects: readonly FindingStatus[];
 }): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {language} = useWords();
   return (
     <details className={style['finding']} data-level={finding.level}>
@@ -67,7 +67,7 @@ function OneFinding({
             ? localizedFinding(language, finding)
             : `${finding.story[language]} (${incidentText(language, 'consequences', {count: effects.length})})`}
         </span>
-        <span className={style['where']}>{finding.where === 'cluster' ? say('finding.cluster') : finding.where}</span>
+        <span className={style['where']}>{finding.where === 'cluster' ? t('finding.cluster') : finding.where}</span>
       </summary>
       <FindingDetails finding={finding} />
       {effects.length > 0 && <FindingList findings={effects} />}
@@ -76,7 +76,7 @@ function OneFinding({
 }
 
 function FindingDetails({finding}: {readonly finding: FindingStatus}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {language} = useWords();
   const rule = localizedRule(language, finding.code);
   const whatToDo = adviceText(finding.code, language);
@@ -84,17 +84,17 @@ function FindingDetails({finding}: {readonly finding: FindingStatus}): ReactNode
     <dl className={style['proof']}>
       {rule !== undefined && (
         <>
-          <dt>{say('finding.rule')}</dt>
+          <dt>{t('finding.rule')}</dt>
           <dd>{rule}</dd>
         </>
       )}
-      <dt>{say('finding.code')}</dt>
+      <dt>{t('finding.code')}</dt>
       <dd className="mono">
         {finding.code} @ {finding.where}
       </dd>
       {finding.remedy !== null && (
         <>
-          <dt>{say('finding.remedy')}</dt>
+          <dt>{t('finding.remedy')}</dt>
           <dd>
             <Remedy remedy={finding.remedy} service={finding.service} where={finding.where} />
           </dd>
@@ -102,16 +102,16 @@ function FindingDetails({finding}: {readonly finding: FindingStatus}): ReactNode
       )}
       {whatToDo !== undefined && (
         <>
-          <dt>{say('finding.advice')}</dt>
+          <dt>{t('finding.advice')}</dt>
           <dd>{withCode(whatToDo)}</dd>
         </>
       )}
-      <dt>{say('finding.evidence')}</dt>
+      <dt>{t('finding.evidence')}</dt>
       <dd>
         {finding.evidence === '' ? (
-          say('finding.no-evidence')
+          t('finding.no-evidence')
         ) : (
-          <RawText title={say('finding.evidence')} text={finding.evidence} />
+          <RawText title={t('finding.evidence')} text={finding.evidence} />
         )}
       </dd>
     </dl>

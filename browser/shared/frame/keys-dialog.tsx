@@ -4,7 +4,7 @@ import {Kbd} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {Dialog} from '../kit/dialog.tsx';
 import type {TextId} from '../words/catalogue.ts';
-import {useSay} from '../words/use-words.tsx';
+import {useTranslate} from '../words/use-words.tsx';
 import style from './keys-dialog.module.css';
 import type {PageEntry} from './page-entry.ts';
 
@@ -19,16 +19,16 @@ const general: readonly (readonly [readonly string[], TextId])[] = [
 ];
 
 export function KeysDialog({pages, close}: KeysDialogProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   return (
-    <Dialog title={say('keys.title')} close={close}>
+    <Dialog title={t('keys.title')} close={close}>
       <dl className={style['keys']}>
         {pages.map(({word, title, key}) => (
           <div key={word}>
             <dt>
               <Kbd>g</Kbd> <Kbd>{key}</Kbd>
             </dt>
-            <dd>{say(title)}</dd>
+            <dd>{t(title)}</dd>
           </div>
         ))}
         {general.map(([keys, title]) => (
@@ -38,7 +38,7 @@ export function KeysDialog({pages, close}: KeysDialogProps): ReactNode {
                 <Kbd key={key}>{key}</Kbd>
               ))}
             </dt>
-            <dd>{say(title)}</dd>
+            <dd>{t(title)}</dd>
           </div>
         ))}
       </dl>

@@ -7,7 +7,7 @@ import {hasRole} from '../api/session.ts';
 import {useLive} from '../live/use-live.tsx';
 import {Link, useRoute} from '../route/router.tsx';
 import {useSession} from '../session/use-session.tsx';
-import {useSay} from '../words/use-words.tsx';
+import {useTranslate} from '../words/use-words.tsx';
 import type {ApplicationName} from './applications.ts';
 import {applications} from './applications.ts';
 import {Mark} from './mark.tsx';
@@ -23,7 +23,7 @@ type NavigationProps = {
 };
 
 export function Navigation({application, pages, followed, showKeys}: NavigationProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {account} = useSession();
   const {status} = useLive();
   return (
@@ -32,15 +32,15 @@ export function Navigation({application, pages, followed, showKeys}: NavigationP
         <Mark size={28} />
         <span className={style['names']}>
           <b>hpcha</b>
-          <span>{status?.cluster ?? say('login.lead')}</span>
+          <span>{status?.cluster ?? t('login.lead')}</span>
         </span>
       </p>
-      <nav className={style['apps']} aria-label={say('frame.apps')}>
+      <nav className={style['apps']} aria-label={t('frame.apps')}>
         {applications
           .filter(({role}) => hasRole(account.role, role))
           .map(({name, base, title}) => (
             <a key={name} href={base === '' ? '/' : base} aria-current={name === application ? 'true' : undefined}>
-              {say(title)}
+              {t(title)}
             </a>
           ))}
       </nav>
@@ -51,17 +51,17 @@ export function Navigation({application, pages, followed, showKeys}: NavigationP
 }
 
 function Pages({pages, followed}: Pick<NavigationProps, 'pages' | 'followed'>): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {words} = useRoute();
   const {account} = useSession();
   return (
-    <nav className={style['pages']} aria-label={say('frame.navigation')}>
+    <nav className={style['pages']} aria-label={t('frame.navigation')}>
       {pages
         .filter(({role}) => role === undefined || hasRole(account.role, role))
         .map(({word, title, icon: Icon, key}) => (
           <Link key={word} to={word} current={(words[0] ?? '') === word} onFollow={followed}>
             <Icon size={17} stroke={1.7} aria-hidden />
-            <span>{say(title)}</span>
+            <span>{t(title)}</span>
             <Kbd className={style['key']} aria-hidden="true">
               g {key}
             </Kbd>
@@ -72,22 +72,22 @@ function Pages({pages, followed}: Pick<NavigationProps, 'pages' | 'followed'>): 
 }
 
 function Foot({showKeys}: Pick<NavigationProps, 'showKeys'>): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {account, signOut} = useSession();
   return (
     <div className={style['foot']}>
       <div className={style['who']}>
         <span>
           <b>{account.name}</b>
-          <span>{say(`role.${account.role}`)}</span>
+          <span>{t(`role.${account.role}`)}</span>
         </span>
         <ActionIcon
           variant="subtle"
           color="gray"
           c="var(--quiet)"
           onClick={signOut}
-          aria-label={say('frame.sign-out')}
-          title={say('frame.sign-out')}
+          aria-label={t('frame.sign-out')}
+          title={t('frame.sign-out')}
         >
           <IconLogout size={16} aria-hidden />
         </ActionIcon>
@@ -100,8 +100,8 @@ function Foot({showKeys}: Pick<NavigationProps, 'showKeys'>): ReactNode {
           color="gray"
           c="var(--quiet)"
           onClick={showKeys}
-          aria-label={say('frame.keys')}
-          title={`${say('frame.keys')} (?)`}
+          aria-label={t('frame.keys')}
+          title={`${t('frame.keys')} (?)`}
         >
           <IconKeyboard size={17} aria-hidden />
         </ActionIcon>

@@ -3,7 +3,7 @@
 import type {ErrorInfo, ReactNode} from 'react';
 import {Component} from 'react';
 import {Note} from '../kit/failure-note.tsx';
-import {useSay} from '../words/use-words.tsx';
+import {useTranslate} from '../words/use-words.tsx';
 
 type PartBoundaryProps = {readonly children: ReactNode};
 
@@ -25,6 +25,6 @@ export class PartBoundary extends Component<PartBoundaryProps, {readonly failed:
 }
 
 function Broken({what}: {readonly what: string}): ReactNode {
-  const say = useSay();
-  return <Note level="critical">{say('frame.broken', {what})}</Note>;
+  const t = useTranslate();
+  return <Note level="critical">{t('frame.broken', {what})}</Note>;
 }

@@ -4,10 +4,10 @@ import {ActionIcon, Button, useComputedColorScheme, useMantineColorScheme} from 
 import {IconMoon, IconSun} from '@tabler/icons-react';
 import type {ReactNode} from 'react';
 import {useCallback} from 'react';
-import {useSay, useWords} from '../words/use-words.tsx';
+import {useTranslate, useWords} from '../words/use-words.tsx';
 
 export function LanguageButton(): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {language, choose} = useWords();
   return (
     <Button
@@ -17,17 +17,17 @@ export function LanguageButton(): ReactNode {
       c="var(--quiet)"
       lang={language === 'en' ? 'ko' : 'en'}
       onClick={() => choose(language === 'en' ? 'ko' : 'en')}
-      title={say('frame.language-label')}
+      title={t('frame.language-label')}
     >
-      {say('frame.language')}
+      {t('frame.language')}
     </Button>
   );
 }
 
 export function SchemeButton(): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const [dark, toggle] = useScheme();
-  const label = say(dark ? 'frame.to-light' : 'frame.to-dark');
+  const label = t(dark ? 'frame.to-light' : 'frame.to-dark');
   return (
     <ActionIcon
       variant="subtle"

@@ -9,7 +9,7 @@ import {Note} from '../kit/failure-note.tsx';
 import {PageHead} from '../kit/page-head.tsx';
 import {Link, useRoute} from '../route/router.tsx';
 import {useSession} from '../session/use-session.tsx';
-import {useSay} from '../words/use-words.tsx';
+import {useTranslate} from '../words/use-words.tsx';
 import type {ApplicationName} from './applications.ts';
 import {KeysDialog} from './keys-dialog.tsx';
 import {Navigation} from './navigation.tsx';
@@ -24,7 +24,7 @@ import {StatusStrip} from './status-strip.tsx';
 type ShellProps = {readonly application: ApplicationName; readonly pages: readonly PageEntry[]};
 
 export function Shell({application, pages: allPages}: ShellProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {role} = useSession().account;
   const pages = allPages.filter(({onlyFor}) => onlyFor?.includes(role) ?? true);
   const {go} = useRoute();
@@ -43,7 +43,7 @@ export function Shell({application, pages: allPages}: ShellProps): ReactNode {
   return (
     <div className={style['shell']}>
       <a className={style['skip']} href="#content">
-        {say('frame.skip')}
+        {t('frame.skip')}
       </a>
       <aside className={style['rail']}>{rail}</aside>
       {menu && <MenuDrawer close={() => setMenu(false)}>{rail}</MenuDrawer>}
@@ -63,7 +63,7 @@ export function Shell({application, pages: allPages}: ShellProps): ReactNode {
 
 /** Shows the sidebar as a drawer in narrow windows. */
 function MenuDrawer({close, children}: {readonly close: () => void; readonly children: ReactNode}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   useReturnedFocus();
   return (
     <Drawer
@@ -71,7 +71,7 @@ function MenuDrawer({close, children}: {readonly close: () => void; readonly chi
       onClose={close}
       size="16rem"
       withCloseButton={false}
-      title={say('frame.menu')}
+      title={t('frame.menu')}
       styles={{
         header: {display: 'none'},
         body: {padding: 0, minHeight: '100%', display: 'grid'},
@@ -84,26 +84,26 @@ function MenuDrawer({close, children}: {readonly close: () => void; readonly chi
 }
 
 function CurrentPage({pages}: {readonly pages: readonly PageEntry[]}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {words} = useRoute();
   const {account} = useSession();
   const [first = '', ...rest] = words;
   const page = pages.find(({word}) => word === first);
   if (page === undefined) {
-    return <PageHead title={say('frame.not-found')} lead={<Link to="">{say('frame.to-front')}</Link>} />;
+    return <PageHead title={t('frame.not-found')} lead={<Link to="">{t('frame.to-front')}</Link>} />;
   }
   if (page.role !== undefined && !hasRole(account.role, page.role)) {
-    const params = {role: say(`role.${page.role}`), own: say(`role.${account.role}`)};
+    const params = {role: t(`role.${page.role}`), own: t(`role.${account.role}`)};
     return (
       <>
-        <PageHead title={say(page.title)} />
-        <Note level="critical">{say('role.needs', params)}</Note>
+        <PageHead title={t(page.title)} />
+        <Note level="critical">{t('role.needs', params)}</Note>
       </>
     );
   }
   return (
     <PartBoundary key={words.join('/')}>
-      <Suspense fallback={<p role="status">{say('frame.loading')}</p>}>{page.draw(rest)}</Suspense>
+      <Suspense fallback={<p role="status">{t('frame.loading')}</p>}>{page.draw(rest)}</Suspense>
     </PartBoundary>
   );
 }

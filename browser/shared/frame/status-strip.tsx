@@ -7,8 +7,8 @@ import type {Status} from '../api/status.ts';
 import {LevelMark} from '../kit/level-mark.tsx';
 import type {Freshness} from '../live/live-view.ts';
 import {useFreshness, useLive} from '../live/use-live.tsx';
-import type {Say} from '../words/use-words.tsx';
-import {useSay, useTimeWords} from '../words/use-words.tsx';
+import type {Translate} from '../words/use-words.tsx';
+import {useTimeWords, useTranslate} from '../words/use-words.tsx';
 import style from './status-strip.module.css';
 
 type StatusStripProps = {
@@ -18,7 +18,7 @@ type StatusStripProps = {
 };
 
 export function StatusStrip({withDetails, openMenu}: StatusStripProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {status} = useLive();
   const fresh = useFreshness();
   return (
@@ -30,7 +30,7 @@ export function StatusStrip({withDetails, openMenu}: StatusStripProps): ReactNod
         size="lg"
         c="var(--ink)"
         onClick={openMenu}
-        aria-label={say('frame.menu')}
+        aria-label={t('frame.menu')}
       >
         <IconMenu2 size={20} aria-hidden />
       </ActionIcon>
@@ -38,10 +38,10 @@ export function StatusStrip({withDetails, openMenu}: StatusStripProps): ReactNod
       {withDetails && status !== null && fresh.kind === 'live' && (
         <>
           <span className={style['fact']} data-warn={status.tolerance['cluster'] === 0 ? true : undefined}>
-            {toleranceText(status, say)}
+            {toleranceText(status, t)}
           </span>
           <span className={style['fact']} data-bad={vipIsBad(status) ? true : undefined}>
-            {vipText(status, say)}
+            {vipText(status, t)}
           </span>
         </>
       )}
@@ -53,13 +53,13 @@ export function StatusStrip({withDetails, openMenu}: StatusStripProps): ReactNod
 
 /** A stale status is shown as unknown, followed by the last known level. */
 function Verdict({status, fresh}: {readonly status: Status | null; readonly fresh: Freshness}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   if (status !== null && fresh.kind === 'live') return <LevelMark level={status.verdict} large />;
   return (
     <>
       <LevelMark level="unknown" large />
       {status !== null && (
-        <span className={style['fact']}>{say('live.last-known', {level: say(`level.${status.verdict}`)})}</span>
+        <span className={style['fact']}>{t('live.last-known', {level: t(`level.${status.verdict}`)})}</span>
       )}
     </>
   );
@@ -67,26 +67,26 @@ function Verdict({status, fresh}: {readonly status: Status | null; readonly fres
 
 function LiveMark({fresh}: {readonly fresh: Freshness}): ReactNode {
   const time = useTimeWords();
-  const say = useSay();
+  const t = useTranslate();
   const {node} = useLive();
   const state = fresh.kind === 'live' ? 'live' : fresh.kind === 'waiting' ? 'connecting' : 'lost';
-  const detail = fresh.kind === 'waiting' ? '' : say('live.from', {node: node ?? '?', age: time.age(fresh.ageMs)});
+  const detail = fresh.kind === 'waiting' ? '' : t('live.from', {node: node ?? '?', age: time.age(fresh.ageMs)});
   return (
     <span className={style['live']} data-state={state}>
       <span className={style['beat']} aria-hidden="true" />
       <span>
-        <span className="visually-hidden">{say('live.label', {state: ''})}</span>
-        <b>{say(`live.${state}`)}</b> <span className={style['detail']}>{detail}</span>
+        <span className="visually-hidden">{t('live.label', {state: ''})}</span>
+        <b>{t(`live.${state}`)}</b> <span className={style['detail']}>{detail}</span>
       </span>
     </span>
   );
 }
 
-function toleranceText({tolerance}: Status, say: Say): string {
+function toleranceText({tolerance}: Status, t: Translate): string {
   const left = tolerance['cluster'];
-  if (left === null || left === undefined) return say('header.may-lose-unknown');
-  if (left <= 0) return say('header.may-lose-0');
-  return left === 1 ? say('header.may-lose-1') : say('header.may-lose-n', {count: left});
+  if (left === null || left === undefined) return t('header.may-lose-unknown');
+  if (left <= 0) return t('header.may-lose-0');
+  return left === 1 ? t('header.may-lose-1') : t('header.may-lose-n', {count: left});
 }
 
 function vipIsBad({vip, services}: Status): boolean {
@@ -95,9 +95,9 @@ function vipIsBad({vip, services}: Status): boolean {
 }
 
 /** Uses the same wording as the console's header. */
-function vipText({vip: {address, owners}, services}: Status, say: Say): string {
-  if (owners.length > 0) return say('header.vip-on', {vip: address, owners: owners.join(' + ')});
+function vipText({vip: {address, owners}, services}: Status, t: Translate): string {
+  if (owners.length > 0) return t('header.vip-on', {vip: address, owners: owners.join(' + ')});
   const level = services['keepalived']?.verdict;
-  if (level === 'none') return say('header.vip-unused', {vip: address});
-  return say(level === 'unknown' || level === undefined ? 'header.vip-unknown' : 'header.vip-nowhere', {vip: address});
+  if (level === 'none') return t('header.vip-unused', {vip: address});
+  return t(level === 'unknown' || level === undefined ? 'header.vip-unknown' : 'header.vip-nowhere', {vip: address});
 }

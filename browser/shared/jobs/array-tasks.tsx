@@ -11,7 +11,7 @@ import {type Column, DataTable} from '../kit/data-table.tsx';
 import {LevelSign} from '../kit/level-mark.tsx';
 import {Panel} from '../kit/panel.tsx';
 import {Link} from '../route/router.tsx';
-import {useSay, useWords} from '../words/use-words.tsx';
+import {useTranslate, useWords} from '../words/use-words.tsx';
 import style from './array-tasks.module.css';
 import {JobState, jobStateLevel, jobStateWord} from './job-state.tsx';
 import {exitCodeText, exitText} from './job-words.ts';
@@ -30,7 +30,7 @@ export function ArrayTasks({
   readonly id: string;
   readonly outcomes: readonly ArrayOutcome[];
 }): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const [selection, select] = useState<(typeof selections)[number]>('all');
   const [chosenRange, chooseRange] = useState(0);
   const ranges = useMemo(() => {
@@ -44,11 +44,11 @@ export function ArrayTasks({
   }, [outcomes, selection]);
   const range = chosenRange < ranges.length ? chosenRange : 0;
   const columns: readonly Column<ArrayOutcome>[] = [
-    {title: say('job.state'), cell: ({state}) => <JobState state={state} />},
-    {title: say('job.exit'), cell: (outcome) => exitCodeText(outcome, say) ?? '–'},
-    {title: say('array.count'), cell: ({count}) => formatCount(count)},
+    {title: t('job.state'), cell: ({state}) => <JobState state={state} />},
+    {title: t('job.exit'), cell: (outcome) => exitCodeText(outcome, t) ?? '–'},
+    {title: t('array.count'), cell: ({count}) => formatCount(count)},
     {
-      title: say('array.tasks'),
+      title: t('array.tasks'),
       cell: ({tasks}) => (tasks.length > maxListLength ? tasks.slice(0, maxListLength).replace(/[^,]*$/, '…') : tasks),
     },
   ];
@@ -57,7 +57,7 @@ export function ArrayTasks({
       {ranges.length > 1 && (
         <NativeSelect
           size="xs"
-          aria-label={say('array.range')}
+          aria-label={t('array.range')}
           value={String(range)}
           onChange={(event) => chooseRange(Number(event.currentTarget.value))}
           data={ranges.map((tasks, index) => ({
@@ -68,9 +68,9 @@ export function ArrayTasks({
       )}
       {outcomes.some(({state}) => isFailure(state)) && (
         <ChoiceRow
-          label={say('array.range')}
+          label={t('array.range')}
           options={selections}
-          word={(one) => say(one === 'all' ? 'frame.all' : 'jobs.failed')}
+          word={(one) => t(one === 'all' ? 'frame.all' : 'jobs.failed')}
           chosen={selection}
           choose={select}
         />
@@ -78,7 +78,7 @@ export function ArrayTasks({
     </>
   );
   return (
-    <Panel title={say('array.tasks')} aside={aside} flush>
+    <Panel title={t('array.tasks')} aside={aside} flush>
       <DataTable columns={columns} rows={outcomes} keyOf={({tasks}) => tasks} />
       <ul className={style['grid']}>
         {ranges[range]?.map((each) => (
@@ -91,10 +91,10 @@ export function ArrayTasks({
 
 /** Slurm has a record of its own only for a task that has started. */
 function TaskCell({id, task, outcome}: Task & {readonly id: string}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {language} = useWords();
-  const result = [jobStateWord(outcome.state, language), exitText(outcome, say) ?? []].flat().join(', ');
-  const label = say('array.task', {task, result});
+  const result = [jobStateWord(outcome.state, language), exitText(outcome, t) ?? []].flat().join(', ');
+  const label = t('array.task', {task, result});
   const level = outcome.phase === 'waiting' ? 'none' : jobStateLevel(outcome.state);
   const content = (
     <>

@@ -8,12 +8,12 @@ import {controlJob, type Job} from '../api/jobs.ts';
 import {Dialog} from '../kit/dialog.tsx';
 import {FailureNote} from '../kit/failure-note.tsx';
 import {fieldFaults} from '../kit/field-faults.ts';
-import {useSay} from '../words/use-words.tsx';
+import {useTranslate} from '../words/use-words.tsx';
 
 type JobChangeProps = {readonly job: Job; readonly order: 'requeue' | 'limit'; readonly done: () => void};
 
 export function JobChange({job, order, done}: JobChangeProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const [open, setOpen] = useState(false);
   const [failure, setFailure] = useState<Failure | null>(null);
   const faults = fieldFaults(failure, ['timeLimit', 'partition']);
@@ -30,17 +30,17 @@ export function JobChange({job, order, done}: JobChangeProps): ReactNode {
   return (
     <>
       <Button variant="default" onClick={() => setOpen(true)}>
-        {say(`job.${order}`)}
+        {t(`job.${order}`)}
       </Button>
       {open && (
-        <Dialog title={say(`job.${order}`)} close={() => setOpen(false)}>
+        <Dialog title={t(`job.${order}`)} close={() => setOpen(false)}>
           <form onSubmit={(event) => void send(event)}>
             <Stack>
-              <p>{say(`job.${order}-note`)}</p>
+              <p>{t(`job.${order}-note`)}</p>
               {order === 'limit' && (
                 <TextInput
                   name="timeLimit"
-                  label={say('job.time-limit')}
+                  label={t('job.time-limit')}
                   placeholder="2h"
                   error={faults.at('timeLimit')}
                   data-autofocus
@@ -49,14 +49,14 @@ export function JobChange({job, order, done}: JobChangeProps): ReactNode {
               {order === 'limit' && job.phase === 'waiting' && (
                 <TextInput
                   name="partition"
-                  label={say('job.partition')}
+                  label={t('job.partition')}
                   placeholder={job.partition ?? ''}
                   error={faults.at('partition')}
                 />
               )}
               {faults.rest !== null && <FailureNote failure={faults.rest} />}
               <Group justify="flex-end">
-                <Button type="submit">{say(`job.${order}`)}</Button>
+                <Button type="submit">{t(`job.${order}`)}</Button>
               </Group>
             </Stack>
           </form>

@@ -3,16 +3,16 @@
 import type {ReactNode} from 'react';
 import type {Job} from '../api/jobs.ts';
 import type {TextId} from '../words/catalogue.ts';
-import {useSay, useWords} from '../words/use-words.tsx';
+import {useTranslate, useWords} from '../words/use-words.tsx';
 import style from './job-facts.module.css';
 import {momentText} from './job-table.tsx';
 import {durationText, exitCodeText, reasonText, resultOf, timeText} from './job-words.ts';
 
 export function JobFacts({job}: {readonly job: Job}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {language} = useWords();
   const result = resultOf(job);
-  const exit = result && exitCodeText(result, say);
+  const exit = result && exitCodeText(result, t);
   const pairs: readonly (readonly [TextId, ReactNode])[] = [
     ['job.user', job.user],
     ['job.account', job.account],
@@ -23,8 +23,8 @@ export function JobFacts({job}: {readonly job: Job}): ReactNode {
     ['job.gpus', job.gpus || null],
     job.phase === 'waiting'
       ? ['job.time-limit', job.timeLimitSeconds === null ? null : durationText(job.timeLimitSeconds, language)]
-      : ['job.time', timeText(job, say, language)],
-    ['job.reason', reasonText(job, say, language)],
+      : ['job.time', timeText(job, t, language)],
+    ['job.reason', reasonText(job, t, language)],
     ['job.submitted', job.submittedAt === null ? null : momentText(job.submittedAt)],
     [
       job.phase === 'waiting' ? 'job.expected' : 'job.started',
@@ -41,7 +41,7 @@ export function JobFacts({job}: {readonly job: Job}): ReactNode {
         .filter(([, value]) => value !== null)
         .map(([title, value]) => (
           <div key={title}>
-            <dt>{say(title)}</dt>
+            <dt>{t(title)}</dt>
             <dd>{value}</dd>
           </div>
         ))}

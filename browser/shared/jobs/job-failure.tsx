@@ -5,7 +5,7 @@ import {formatCount} from '../../../src/base/core/quantity.ts';
 import {failureCause, isFailure} from '../../../src/base/core/slurm/failure-cause.ts';
 import type {ArrayOutcome, Job} from '../api/jobs.ts';
 import {Note} from '../kit/failure-note.tsx';
-import {useSay, useWords} from '../words/use-words.tsx';
+import {useTranslate, useWords} from '../words/use-words.tsx';
 import {durationText, requestText, resultOf} from './job-words.ts';
 
 export function countTasks(outcomes: readonly ArrayOutcome[]): number {
@@ -17,22 +17,22 @@ export function failedTaskCount({array}: Job): number {
 }
 
 export function JobFailure({job}: {readonly job: Job}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {language} = useWords();
   if (job.array !== null && failedTaskCount(job) > 0) {
     const counts = {count: formatCount(failedTaskCount(job)), total: formatCount(countTasks(job.array.outcomes))};
-    return <Note level="critical">{say('array.failed', counts)}</Note>;
+    return <Note level="critical">{t('array.failed', counts)}</Note>;
   }
   const result = resultOf(job);
   const cause = result && failureCause(result);
   if (cause === null) return null;
   return (
     <Note level="critical">
-      {say(`cause.${cause}`, {
+      {t(`cause.${cause}`, {
         memory: job.memory ?? '–',
         limit: job.timeLimitSeconds === null ? '–' : durationText(job.timeLimitSeconds, language),
         nodes: job.nodeList ?? '–',
-        request: requestText(job, say),
+        request: requestText(job, t),
         path: [...new Set([job.stdout, job.stderr])].filter((path) => path !== null).join(', '),
         signal: job.signal ?? '–',
         code: job.exitCode ?? '–',

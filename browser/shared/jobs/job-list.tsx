@@ -13,7 +13,7 @@ import {EmptyState, Panel} from '../kit/panel.tsx';
 import {ResourceView} from '../kit/resource-view.tsx';
 import {useLive} from '../live/use-live.tsx';
 import {useResource} from '../resource/use-resource.ts';
-import {useSay} from '../words/use-words.tsx';
+import {useTranslate} from '../words/use-words.tsx';
 import {
   dayChoices,
   filterOf,
@@ -33,14 +33,14 @@ type JobListProps = {
 };
 
 export function JobList({whose, actions, aside}: JobListProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const list = useJobListState();
   const resource = useResource(listJobs(filterOf(list.shown, whose)), 30);
   useOnJobEvent(resource.again);
-  const title = say(whose === 'mine' ? 'jobs.mine' : 'jobs.all');
+  const title = t(whose === 'mine' ? 'jobs.mine' : 'jobs.all');
   return (
     <>
-      <PageHead title={title} lead={whose === 'all' ? say('jobs.all-lead') : undefined}>
+      <PageHead title={title} lead={whose === 'all' ? t('jobs.all-lead') : undefined}>
         <Filters list={list} withUser={whose === 'all'} />
         {aside}
       </PageHead>
@@ -73,7 +73,7 @@ function Filters({
   readonly list: JobListState;
   readonly withUser: boolean;
 }): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const [name, typeName] = useDebouncedText(shown.name, (text) => show({name: text}));
   const [user, typeUser] = useDebouncedText(shown.user, (text) => show({user: text.trim()}));
   return (
@@ -81,8 +81,8 @@ function Filters({
       <TextInput
         data-filter
         type="search"
-        aria-label={say('jobs.filter')}
-        placeholder={say('jobs.filter')}
+        aria-label={t('jobs.filter')}
+        placeholder={t('jobs.filter')}
         value={name}
         maxLength={256}
         onChange={(event) => typeName(event.currentTarget.value)}
@@ -90,25 +90,25 @@ function Filters({
       {withUser && (
         <TextInput
           type="search"
-          aria-label={say('jobs.filter-user')}
-          placeholder={say('jobs.filter-user')}
+          aria-label={t('jobs.filter-user')}
+          placeholder={t('jobs.filter-user')}
           value={user}
-          error={user !== '' && !isAccount(user.trim()) && say('jobs.user-rule')}
+          error={user !== '' && !isAccount(user.trim()) && t('jobs.user-rule')}
           onChange={(event) => typeUser(event.currentTarget.value)}
         />
       )}
       <ChoiceRow
-        label={say('jobs.phase')}
+        label={t('jobs.phase')}
         options={phaseChoices}
-        word={(one) => say(one === 'all' ? 'frame.all' : `jobs.${one}`)}
+        word={(one) => t(one === 'all' ? 'frame.all' : `jobs.${one}`)}
         chosen={shown.phase}
         choose={(phase) => show({phase})}
       />
       {shown.phase !== 'waiting' && shown.phase !== 'running' && (
         <NativeSelect
-          aria-label={say('jobs.days')}
+          aria-label={t('jobs.days')}
           value={String(shown.days)}
-          data={dayChoices.map((days) => ({value: String(days), label: say('jobs.last-days', {days})}))}
+          data={dayChoices.map((days) => ({value: String(days), label: t('jobs.last-days', {days})}))}
           onChange={(event) => show({days: Number(event.currentTarget.value)})}
         />
       )}
@@ -117,35 +117,35 @@ function Filters({
 }
 
 function Missing({page, wanted}: {readonly page: JobPage; readonly wanted: number}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   return (
     <>
-      {page.missing === 'accounting' && <Note level="warning">{say('jobs.no-accounting')}</Note>}
-      {page.missing === 'queue' && <Note level="warning">{say('jobs.queue-cut')}</Note>}
-      {page.days < wanted && <Note level="warning">{say('jobs.days-cut', {days: page.days})}</Note>}
+      {page.missing === 'accounting' && <Note level="warning">{t('jobs.no-accounting')}</Note>}
+      {page.missing === 'queue' && <Note level="warning">{t('jobs.queue-cut')}</Note>}
+      {page.days < wanted && <Note level="warning">{t('jobs.days-cut', {days: page.days})}</Note>}
     </>
   );
 }
 
 /** Explains why the list is empty, and offers a wider search. */
 function NoJobs({page, list: {shown, show}}: {readonly page: JobPage; readonly list: JobListState}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const isPastEnd = page.total > 0;
   const lastPage = Math.ceil(page.total / pageSize);
   useEffect(() => {
     if (isPastEnd) show({page: lastPage});
   });
   const isFiltered = shown.name !== '' || shown.user !== '' || shown.phase !== 'all';
-  if (shown.phase === 'waiting' || shown.phase === 'running') return <EmptyState>{say('jobs.none')}</EmptyState>;
+  if (shown.phase === 'waiting' || shown.phase === 'running') return <EmptyState>{t('jobs.none')}</EmptyState>;
   const more = dayChoices.find((days) => days > shown.days);
   return (
     <EmptyState>
-      {say(isFiltered ? 'jobs.none' : 'jobs.none-at-all')} {say('jobs.days-limit', {days: page.days})}
+      {t(isFiltered ? 'jobs.none' : 'jobs.none-at-all')} {t('jobs.days-limit', {days: page.days})}
       {more !== undefined && page.days >= shown.days && (
         <>
           <br />
           <Button variant="default" size="xs" mt="xs" onClick={() => show({days: more})}>
-            {say('jobs.search-days', {days: more})}
+            {t('jobs.search-days', {days: more})}
           </Button>
         </>
       )}
@@ -154,14 +154,14 @@ function NoJobs({page, list: {shown, show}}: {readonly page: JobPage; readonly l
 }
 
 function Pager({page, list: {shown, show}}: {readonly page: JobPage; readonly list: JobListState}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   if (page.jobs.length === 0) return null;
   const offset = (shown.page - 1) * pageSize;
   const last = offset + page.jobs.length;
   const [from, to, total] = [offset + 1, last, page.total].map(formatCount);
   return (
     <>
-      <span>{say('jobs.of', {first: from ?? '', last: to ?? '', total: total ?? ''})}</span>
+      <span>{t('jobs.of', {first: from ?? '', last: to ?? '', total: total ?? ''})}</span>
       {page.total > pageSize && (
         <Button.Group>
           <Button
@@ -170,7 +170,7 @@ function Pager({page, list: {shown, show}}: {readonly page: JobPage; readonly li
             disabled={shown.page === 1}
             onClick={() => show({page: shown.page - 1}, 'turn')}
           >
-            {say('jobs.newer')}
+            {t('jobs.newer')}
           </Button>
           <Button
             variant="default"
@@ -178,7 +178,7 @@ function Pager({page, list: {shown, show}}: {readonly page: JobPage; readonly li
             disabled={last >= page.total}
             onClick={() => show({page: shown.page + 1}, 'turn')}
           >
-            {say('jobs.older')}
+            {t('jobs.older')}
           </Button>
         </Button.Group>
       )}

@@ -9,13 +9,13 @@ import type {Failure} from '../api/failure.ts';
 import type {Job, JobControl} from '../api/jobs.ts';
 import {controlJob, hasPendingPart, pendingHetJobId} from '../api/jobs.ts';
 import {FailureNote} from '../kit/failure-note.tsx';
-import {useSay} from '../words/use-words.tsx';
+import {useTranslate} from '../words/use-words.tsx';
 import {JobChange} from './job-change.tsx';
 
 type JobOrdersProps = {readonly job: Job; readonly done: () => void; readonly small?: boolean};
 
 export function JobOrders({job, done, small}: JobOrdersProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const [asking, setAsking] = useState(false);
   const [busy, setBusy] = useState<JobControl | null>(null);
   const [failure, setFailure] = useState<Failure | null>(null);
@@ -45,29 +45,29 @@ export function JobOrders({job, done, small}: JobOrdersProps): ReactNode {
             loading={busy === 'hold' || busy === 'release'}
             onClick={() => void order(held ? 'release' : 'hold')}
           >
-            {say(held ? 'job.release' : 'job.hold')}
+            {t(held ? 'job.release' : 'job.hold')}
           </Button>
         )}
         <Button variant="default" size={size} onClick={() => setAsking(true)}>
-          {say('frame.cancel')}
+          {t('frame.cancel')}
         </Button>
       </Group>
       {failure !== null && <FailureNote failure={failure} />}
       <Modal
         opened={asking}
         onClose={() => setAsking(false)}
-        title={say('job.cancel')}
-        closeButtonProps={{'aria-label': say('frame.close')}}
+        title={t('job.cancel')}
+        closeButtonProps={{'aria-label': t('frame.close')}}
       >
-        <p>{say('job.cancel-ask', {id: whole ?? job.id, name: job.name})}</p>
-        {job.array !== null && <p>{say('array.cancel-all')}</p>}
-        {whole !== null && <p>{say('job.whole')}</p>}
+        <p>{t('job.cancel-ask', {id: whole ?? job.id, name: job.name})}</p>
+        {job.array !== null && <p>{t('array.cancel-all')}</p>}
+        {whole !== null && <p>{t('job.whole')}</p>}
         <Group justify="flex-end" mt="md">
           <Button variant="default" onClick={() => setAsking(false)}>
-            {say('job.keep')}
+            {t('job.keep')}
           </Button>
           <Button color="red" loading={busy === 'cancel'} onClick={() => void order('cancel')}>
-            {say('job.cancel')}
+            {t('job.cancel')}
           </Button>
         </Group>
       </Modal>

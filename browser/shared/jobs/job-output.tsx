@@ -10,13 +10,13 @@ import {ChoiceRow} from '../kit/choice-row.tsx';
 import {FailureNote} from '../kit/failure-note.tsx';
 import {Panel} from '../kit/panel.tsx';
 import {RawText} from '../kit/raw-text.tsx';
-import {useSay} from '../words/use-words.tsx';
+import {useTranslate} from '../words/use-words.tsx';
 import {useOutput} from './use-output.ts';
 
 const streams: readonly OutputStream[] = ['stdout', 'stderr'];
 
 export function JobOutput({job}: {readonly job: Job}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const [stream, setStream] = useState<OutputStream>('stdout');
   const [follow, setFollow] = useState(true);
   const {tail, failure, again} = useOutput(job, stream);
@@ -31,34 +31,34 @@ export function JobOutput({job}: {readonly job: Job}): ReactNode {
   const aside = (
     <>
       {tail !== null && tail.from > 0 && (
-        <span>{say('job.output-cut', {bytes: formatBytes(tail.to - tail.from), size: formatBytes(tail.size)})}</span>
+        <span>{t('job.output-cut', {bytes: formatBytes(tail.to - tail.from), size: formatBytes(tail.size)})}</span>
       )}
       {job.phase === 'running' && (
         <Switch
           size="xs"
-          label={say('job.follow')}
+          label={t('job.follow')}
           checked={follow}
           onChange={(event) => setFollow(event.currentTarget.checked)}
         />
       )}
       <ChoiceRow
-        label={say('job.output')}
+        label={t('job.output')}
         options={streams}
-        word={(one) => say(`job.${one}`)}
+        word={(one) => t(`job.${one}`)}
         chosen={stream}
         choose={setStream}
       />
     </>
   );
   return (
-    <Panel title={say('job.output')} aside={aside}>
+    <Panel title={t('job.output')} aside={aside}>
       {failure !== null && <FailureNote failure={failure} again={again} />}
       {tail !== null && (
         <>
           <p className="quiet mono">{tail.path}</p>
           <div ref={place}>
             {shownText === '' ? (
-              <p className="quiet">{say('job.output-empty')}</p>
+              <p className="quiet">{t('job.output-empty')}</p>
             ) : (
               <RawText title={tail.path} text={shownText} tall />
             )}

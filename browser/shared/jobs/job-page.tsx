@@ -10,7 +10,7 @@ import {ResourceView} from '../kit/resource-view.tsx';
 import {useResource} from '../resource/use-resource.ts';
 import {Link} from '../route/router.tsx';
 import {useSession} from '../session/use-session.tsx';
-import {useSay} from '../words/use-words.tsx';
+import {useTranslate} from '../words/use-words.tsx';
 import {ArrayTasks} from './array-tasks.tsx';
 import {JobFacts} from './job-facts.tsx';
 import {JobFailure} from './job-failure.tsx';
@@ -23,7 +23,7 @@ import {JobUsagePanel} from './job-usage.tsx';
 type JobPageProps = {readonly id: string; readonly orders: (job: Job, reload: () => void) => ReactNode};
 
 export function OneJobPage({id, orders}: JobPageProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const parsed = parseJobId(id);
   // A list of pending tasks changes whenever one starts, so it stands for its array.
   const resource = useResource(getJob(parsed?.part.kind === 'tasks' ? parsed.job : id), 15);
@@ -32,12 +32,12 @@ export function OneJobPage({id, orders}: JobPageProps): ReactNode {
   const lead = job !== null && (
     <>
       {job.name} {job.array !== null && <TaskCounts array={job.array} />}
-      {parsed?.part.kind === 'task' && <Link to={`jobs/${parsed.job}`}>{say('array.link', {id: parsed.job})}</Link>}
+      {parsed?.part.kind === 'task' && <Link to={`jobs/${parsed.job}`}>{t('array.link', {id: parsed.job})}</Link>}
     </>
   );
   return (
     <>
-      <PageHead title={say('job.title', {id: job?.id ?? id})} lead={lead || undefined}>
+      <PageHead title={t('job.title', {id: job?.id ?? id})} lead={lead || undefined}>
         {job !== null && <JobState state={job.state} />}
         {job !== null && orders(job, resource.again)}
       </PageHead>
@@ -50,16 +50,16 @@ export function OneJobPage({id, orders}: JobPageProps): ReactNode {
 
 /** The usage, the output and the script are read as the owner, so only the owner sees them. */
 function Details({job}: {readonly job: Job}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const isOwn = useSession().account.unix === job.user;
   const hasOwnRun = isOwn && job.phase !== 'waiting' && job.nodeList !== null;
   return (
     <>
-      {job.array?.isPartial === true && <Note level="warning">{say('array.partial')}</Note>}
+      {job.array?.isPartial === true && <Note level="warning">{t('array.partial')}</Note>}
       <JobFailure job={job} />
       <div className="stack">
         {job.array !== null && <ArrayTasks id={job.id} outcomes={job.array.outcomes} />}
-        <Panel title={say('job.id')}>
+        <Panel title={t('job.id')}>
           <JobFacts job={job} />
         </Panel>
         {hasOwnRun && <JobUsagePanel key={job.phase} job={job} />}

@@ -7,19 +7,19 @@ import {Panel} from '../kit/panel.tsx';
 import {RawText} from '../kit/raw-text.tsx';
 import {ResourceView} from '../kit/resource-view.tsx';
 import {useResource} from '../resource/use-resource.ts';
-import {useSay} from '../words/use-words.tsx';
+import {useTranslate} from '../words/use-words.tsx';
 
 export function JobScript({id}: {readonly id: string}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const [isShown, setShown] = useState(false);
   const resource = useResource(isShown ? getScript(id) : null);
   return (
-    <Panel title={say('submit.script')}>
+    <Panel title={t('submit.script')}>
       {isShown ? (
         <ResourceView resource={resource}>{({script}) => <RawText title={id} text={script} tall />}</ResourceView>
       ) : (
         <Button variant="default" size="xs" onClick={() => setShown(true)}>
-          {say('job.show-script')}
+          {t('job.show-script')}
         </Button>
       )}
     </Panel>

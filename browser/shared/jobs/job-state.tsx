@@ -6,7 +6,7 @@ import {formatCount} from '../../../src/base/core/quantity.ts';
 import type {Job} from '../api/jobs.ts';
 import {LevelMark} from '../kit/level-mark.tsx';
 import {textIfAny} from '../words/catalogue.ts';
-import {useSay, useWords} from '../words/use-words.tsx';
+import {useTranslate, useWords} from '../words/use-words.tsx';
 import {countTasks} from './job-failure.tsx';
 import {exitText, reasonText, resultOf} from './job-words.ts';
 
@@ -35,26 +35,26 @@ export function JobState({state}: {readonly state: string}): ReactNode {
 
 /** The state, and below it the counts of an array, the pending reason or the exit code. */
 export function JobStatus({job}: {readonly job: Job}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {language} = useWords();
   const result = resultOf(job);
   return (
     <div>
       <JobState state={job.state} />
       <div className="quiet">{job.array !== null && <TaskCounts array={job.array} />}</div>
-      <div className="quiet">{reasonText(job, say, language) ?? (result && exitText(result, say))}</div>
+      <div className="quiet">{reasonText(job, t, language) ?? (result && exitText(result, t))}</div>
     </div>
   );
 }
 
 export function TaskCounts({array: {outcomes, isPartial}}: {readonly array: NonNullable<Job['array']>}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {language} = useWords();
   const counts = [...new Set(outcomes.map(({state}) => state))].map((state) => {
     const count = formatCount(countTasks(outcomes.filter((outcome) => outcome.state === state)));
-    return say('array.in-state', {count, state: jobStateWord(state, language)});
+    return t('array.in-state', {count, state: jobStateWord(state, language)});
   });
-  return `(${[...counts, ...(isPartial ? [say('array.incomplete')] : [])].join(', ')})`;
+  return `(${[...counts, ...(isPartial ? [t('array.incomplete')] : [])].join(', ')})`;
 }
 
 /** States without a translation are shown as Slurm names them. */

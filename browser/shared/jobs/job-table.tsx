@@ -6,7 +6,7 @@ import type {Job} from '../api/jobs.ts';
 import {localOffset} from '../events/local-time.ts';
 import {type Column, DataTable} from '../kit/data-table.tsx';
 import {Link} from '../route/router.tsx';
-import {useSay, useWords} from '../words/use-words.tsx';
+import {useTranslate, useWords} from '../words/use-words.tsx';
 import {JobStatus} from './job-state.tsx';
 import {timeText} from './job-words.ts';
 
@@ -17,26 +17,26 @@ type JobTableProps = {
 };
 
 export function JobTable({jobs, withUser, actions}: JobTableProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {language} = useWords();
   const columns: readonly Column<Job>[] = [
     {
-      title: say('job.id'),
+      title: t('job.id'),
       nowrap: true,
       cell: ({id}) => <Link to={`jobs/${encodeURIComponent(id)}`}>{id}</Link>,
     },
-    {title: say('job.name'), cell: ({name}) => name},
-    ...(withUser === true ? [{title: say('job.user'), cell: ({user}: Job) => user}] : []),
-    {title: say('job.state'), cell: (job) => <JobStatus job={job} />},
-    {title: say('job.partition'), cell: ({partition}) => partition ?? '–'},
-    {title: say('job.cpus'), cell: ({cpus}) => cpus ?? '–'},
+    {title: t('job.name'), cell: ({name}) => name},
+    ...(withUser === true ? [{title: t('job.user'), cell: ({user}: Job) => user}] : []),
+    {title: t('job.state'), cell: (job) => <JobStatus job={job} />},
+    {title: t('job.partition'), cell: ({partition}) => partition ?? '–'},
+    {title: t('job.cpus'), cell: ({cpus}) => cpus ?? '–'},
     {
-      title: say('job.time'),
+      title: t('job.time'),
       nowrap: true,
-      cell: (job) => timeText(job, say, language),
+      cell: (job) => timeText(job, t, language),
     },
-    {title: say('job.submitted'), nowrap: true, cell: ({submittedAt}) => momentText(submittedAt)},
-    ...(actions === undefined ? [] : [{title: say('actions.title'), buttons: true, cell: actions}]),
+    {title: t('job.submitted'), nowrap: true, cell: ({submittedAt}) => momentText(submittedAt)},
+    ...(actions === undefined ? [] : [{title: t('actions.title'), buttons: true, cell: actions}]),
   ];
   return <DataTable columns={columns} rows={jobs} keyOf={({id}) => id} />;
 }

@@ -8,7 +8,7 @@ import {getJobUsage, type Job, type JobUsage} from '../api/jobs.ts';
 import {Panel} from '../kit/panel.tsx';
 import {ResourceView} from '../kit/resource-view.tsx';
 import {useResource} from '../resource/use-resource.ts';
-import {type Say, useSay, useWords} from '../words/use-words.tsx';
+import {type Translate, useTranslate, useWords} from '../words/use-words.tsx';
 import {durationText} from './job-words.ts';
 
 type Bar = {
@@ -19,41 +19,41 @@ type Bar = {
   readonly format: (amount: number) => string;
 };
 
-function barsOf(job: Job, usage: JobUsage, say: Say, language: Language): readonly Bar[] {
+function barsOf(job: Job, usage: JobUsage, t: Translate, language: Language): readonly Bar[] {
   const {cpuSeconds, memoryBytes, requestedMemoryBytes, gpuPercent} = usage;
   const count = (amount: number): string => String(Math.round(amount * 100) / 100);
   const busyCpus = cpuSeconds === null || !job.elapsedSeconds ? null : cpuSeconds / job.elapsedSeconds;
   const busyGpus = gpuPercent === null ? null : gpuPercent / 100;
   const time = (seconds: number): string => durationText(seconds, language);
   return [
-    {title: say('job.cpus'), used: busyCpus, requested: job.cpus, text: 'used.average', format: count},
+    {title: t('job.cpus'), used: busyCpus, requested: job.cpus, text: 'used.average', format: count},
     {
-      title: say('job.memory'),
+      title: t('job.memory'),
       used: memoryBytes,
       requested: requestedMemoryBytes,
       text: 'used.peak',
       format: formatBytes,
     },
-    {title: say('job.gpus'), used: busyGpus, requested: job.gpus, text: 'used.of', format: count},
-    {title: say('job.time'), used: job.elapsedSeconds, requested: job.timeLimitSeconds, text: 'used.of', format: time},
+    {title: t('job.gpus'), used: busyGpus, requested: job.gpus, text: 'used.of', format: count},
+    {title: t('job.time'), used: job.elapsedSeconds, requested: job.timeLimitSeconds, text: 'used.of', format: time},
   ];
 }
 
 export function JobUsagePanel({job}: {readonly job: Job}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {language} = useWords();
   const resource = useResource(getJobUsage(job.id), job.phase === 'running' ? 30 : undefined);
   return (
-    <Panel title={say('used.title')}>
+    <Panel title={t('used.title')}>
       <ResourceView resource={resource} lines={2}>
         {(usage) => (
           <>
             <SimpleGrid cols={{base: 1, sm: 2}} spacing="lg" verticalSpacing="sm" mb="sm">
-              {barsOf(job, usage, say, language).map((bar) => (
+              {barsOf(job, usage, t, language).map((bar) => (
                 <UsageBar key={bar.title} {...bar} />
               ))}
             </SimpleGrid>
-            <span className="quiet">{say('used.note')}</span>
+            <span className="quiet">{t('used.note')}</span>
           </>
         )}
       </ResourceView>
@@ -63,7 +63,7 @@ export function JobUsagePanel({job}: {readonly job: Job}): ReactNode {
 
 /** A resource that was not requested has no bar. */
 function UsageBar({title, used, requested, text, format}: Bar): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   if (!requested) return null;
   const percent = used === null ? null : Math.round((100 * used) / requested);
   return (
@@ -71,8 +71,8 @@ function UsageBar({title, used, requested, text, format}: Bar): ReactNode {
       <b>{title}</b>{' '}
       <span className="quiet">
         {used === null
-          ? say('used.unmeasured')
-          : `${say(text, {used: format(used), requested: format(requested)})} (${percent} %)`}
+          ? t('used.unmeasured')
+          : `${t(text, {used: format(used), requested: format(requested)})} (${percent} %)`}
       </span>
       {percent !== null && <Progress mt={4} size="lg" value={Math.min(percent, 100)} aria-label={title} />}
     </div>

@@ -3,11 +3,11 @@
 import {Button} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useState} from 'react';
-import {useSay} from '../words/use-words.tsx';
+import {useTranslate} from '../words/use-words.tsx';
 import style from './command-line.module.css';
 
 export function CommandLine({title, command}: {readonly title?: string; readonly command: string}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const [copied, setCopied] = useState(false);
   const copy = (): void => {
     void navigator.clipboard.writeText(command).then(
@@ -22,7 +22,7 @@ export function CommandLine({title, command}: {readonly title?: string; readonly
       <span className={style['line']}>
         <code>{command}</code>
         <Button variant="subtle" size="compact-xs" onClick={copy}>
-          {say(copied ? 'frame.copied' : 'frame.copy')}
+          {t(copied ? 'frame.copied' : 'frame.copy')}
         </Button>
       </span>
     </div>

@@ -3,7 +3,7 @@
 import {Button, Group} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useState} from 'react';
-import {useSay} from '../words/use-words.tsx';
+import {useTranslate} from '../words/use-words.tsx';
 
 export type Cursor = string | number;
 
@@ -15,7 +15,7 @@ export type CursorPages = {
 
 /** Returns to the first page whenever the filter changes. */
 export function useCursorPages(filter: object): CursorPages {
-  const say = useSay();
+  const t = useTranslate();
   const key = JSON.stringify(filter);
   const [visited, setVisited] = useState({key, cursors: [] as Cursor[]});
   if (visited.key !== key) setVisited({key, cursors: []});
@@ -26,7 +26,7 @@ export function useCursorPages(filter: object): CursorPages {
       disabled={cursors === null}
       onClick={() => setVisited({key, cursors: cursors ?? []})}
     >
-      {say(`files.page-${text}`)}
+      {t(`files.page-${text}`)}
     </Button>
   );
   const {cursors} = visited;

@@ -3,7 +3,7 @@
 import {Modal} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useEffect, useState} from 'react';
-import {useSay} from '../words/use-words.tsx';
+import {useTranslate} from '../words/use-words.tsx';
 
 type DialogProps = {
   readonly title: string;
@@ -13,14 +13,14 @@ type DialogProps = {
 };
 
 export function Dialog({title, close, size, children}: DialogProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   useReturnedFocus();
   return (
     <Modal
       opened
       onClose={close}
       title={title}
-      closeButtonProps={{'aria-label': say('frame.close')}}
+      closeButtonProps={{'aria-label': t('frame.close')}}
       {...(size === undefined ? {} : {size})}
     >
       {children}

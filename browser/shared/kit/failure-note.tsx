@@ -4,24 +4,24 @@ import {Button} from '@mantine/core';
 import type {ReactNode} from 'react';
 import type {Failure} from '../api/failure.ts';
 import {failureText} from '../api/failure.ts';
-import {useSay} from '../words/use-words.tsx';
+import {useTranslate} from '../words/use-words.tsx';
 import style from './failure-note.module.css';
 import {LevelSign} from './level-mark.tsx';
 
 type FailureNoteProps = {readonly failure: Failure; readonly again?: (() => void) | undefined};
 
 export function FailureNote({failure, again}: FailureNoteProps): ReactNode {
-  const say = useSay();
-  const {what, hint} = failureText(failure, say);
+  const t = useTranslate();
+  const {what, hint} = failureText(failure, t);
   return (
     <div className={style['note']} role="alert">
       <LevelSign level="critical" size={16} />
       <div>
         <p className={style['what']}>{what}</p>
-        {hint !== null && <p className={style['hint']}>{say('frame.hint', {hint})}</p>}
+        {hint !== null && <p className={style['hint']}>{t('frame.hint', {hint})}</p>}
         {again !== undefined && (
           <Button variant="default" size="xs" mt="xs" onClick={again}>
-            {say('frame.again')}
+            {t('frame.again')}
           </Button>
         )}
       </div>

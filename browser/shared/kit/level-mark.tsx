@@ -2,7 +2,7 @@
 
 import type {ReactNode} from 'react';
 import type {CellLevel, FindingLevel} from '../../../src/base/core/level.ts';
-import {useSay} from '../words/use-words.tsx';
+import {useTranslate} from '../words/use-words.tsx';
 import style from './level-mark.module.css';
 
 export type AnyLevel = FindingLevel | CellLevel;
@@ -33,11 +33,11 @@ type LevelMarkProps = {
 };
 
 export function LevelMark({level, word, large}: LevelMarkProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   return (
     <span className={style['mark']} data-level={level} data-large={large}>
       <LevelSign level={level} size={large === true ? 20 : 14} />
-      <span>{word ?? say(`level.${level}`)}</span>
+      <span>{word ?? t(`level.${level}`)}</span>
     </span>
   );
 }

@@ -1,12 +1,12 @@
 // Shows fault tolerance as the console does: a filled dot for each tolerated failure, and an empty one for each lost.
 
 import type {ReactNode} from 'react';
-import {useSay} from '../words/use-words.tsx';
+import {useTranslate} from '../words/use-words.tsx';
 import style from './pips.module.css';
 
 /** `left` is null if unknown. `best` is the tolerance of a healthy cluster. */
 export function Pips({left, best}: {readonly left: number | null; readonly best: number}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   if (left === null) return <span className={style['unknown']}>–</span>;
   const most = Math.max(left, best);
   return (
@@ -16,7 +16,7 @@ export function Pips({left, best}: {readonly left: number | null; readonly best:
         Array.from({length: most}, (_each, index) => (
           <span key={index} className={style['pip']} data-gone={index >= left ? true : undefined} aria-hidden="true" />
         ))}
-      <span className="visually-hidden">{say('service.may-lose', {count: left})}</span>
+      <span className="visually-hidden">{t('service.may-lose', {count: left})}</span>
     </span>
   );
 }

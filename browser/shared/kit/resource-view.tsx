@@ -5,7 +5,7 @@ import type {ReactNode} from 'react';
 import {failureText} from '../api/failure.ts';
 import {useSecond} from '../live/use-live.tsx';
 import type {Resource} from '../resource/use-resource.ts';
-import {useSay, useTimeWords} from '../words/use-words.tsx';
+import {useTimeWords, useTranslate} from '../words/use-words.tsx';
 import {FailureNote, Note} from './failure-note.tsx';
 
 type ResourceViewProps<T> = {
@@ -16,7 +16,7 @@ type ResourceViewProps<T> = {
 };
 
 export function ResourceView<T>({resource, children, lines = 4}: ResourceViewProps<T>): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {value, failure, again} = resource;
   if (value !== null) {
     return (
@@ -28,7 +28,7 @@ export function ResourceView<T>({resource, children, lines = 4}: ResourceViewPro
   }
   if (failure !== null) return <FailureNote failure={failure} again={again} />;
   return (
-    <div role="status" aria-label={say('frame.loading')} style={{padding: '0.4rem 1rem 1rem'}}>
+    <div role="status" aria-label={t('frame.loading')} style={{padding: '0.4rem 1rem 1rem'}}>
       {Array.from({length: lines}, (_each, index) => (
         <Skeleton key={index} height={14} mt={10} width={`${92 - ((index * 23) % 40)}%`} />
       ))}
@@ -38,9 +38,9 @@ export function ResourceView<T>({resource, children, lines = 4}: ResourceViewPro
 
 function StaleNote({resource}: {readonly resource: Resource<unknown>}): ReactNode {
   const time = useTimeWords();
-  const say = useSay();
+  const t = useTranslate();
   const now = useSecond();
   if (resource.failure === null || resource.at === null) return null;
-  const {what} = failureText(resource.failure, say);
-  return <Note level="unknown">{say('frame.old-data', {what, age: time.age(Math.max(0, now - resource.at))})}</Note>;
+  const {what} = failureText(resource.failure, t);
+  return <Note level="unknown">{t('frame.old-data', {what, age: time.age(Math.max(0, now - resource.at))})}</Note>;
 }

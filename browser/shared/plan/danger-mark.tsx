@@ -3,11 +3,11 @@
 import type {ReactNode} from 'react';
 import type {Danger} from '../../../src/base/core/plan.ts';
 import {LevelMark} from '../kit/level-mark.tsx';
-import {useSay} from '../words/use-words.tsx';
+import {useTranslate} from '../words/use-words.tsx';
 
 const levels = {safe: 'ok', disruptive: 'warning', destructive: 'critical'} as const;
 
 export function DangerMark({danger}: {readonly danger: Danger}): ReactNode {
-  const say = useSay();
-  return <LevelMark level={levels[danger]} word={say(`danger.${danger}`)} />;
+  const t = useTranslate();
+  return <LevelMark level={levels[danger]} word={t(`danger.${danger}`)} />;
 }

@@ -7,34 +7,34 @@ import {Note} from '../kit/failure-note.tsx';
 import {EmptyState} from '../kit/panel.tsx';
 import {RawText} from '../kit/raw-text.tsx';
 import {capitalize} from '../words/capitalize.ts';
-import {useSay, useWords} from '../words/use-words.tsx';
+import {useTranslate, useWords} from '../words/use-words.tsx';
 import {operationLine} from './operation-words.ts';
 import {asFindings} from './plan-findings.ts';
 import style from './plan-view.module.css';
 import {usePlanWords} from './use-plan-words.ts';
 
 export function PlanView({plan}: {readonly plan: ShownPlan}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const read = usePlanWords();
   const {language} = useWords();
   const hosts = new Set(plan.steps.map(({on}) => on)).size;
   const noteLevel = plan.danger === 'safe' ? 'info' : plan.danger === 'disruptive' ? 'warning' : 'critical';
   return (
     <div className="stack">
-      <p className={style['counts']}>{say('plan.size', {steps: plan.steps.length, hosts})}</p>
+      <p className={style['counts']}>{t('plan.size', {steps: plan.steps.length, hosts})}</p>
       <Note level={noteLevel}>
-        <b>{capitalize(say('plan.may-lose'))}:</b> {read(plan.mayLose)}
+        <b>{capitalize(t('plan.may-lose'))}:</b> {read(plan.mayLose)}
       </Note>
       {plan.evidence !== null && <Evidence evidence={plan.evidence} />}
       {plan.notes.length > 0 && <FindingList findings={asFindings(plan.notes, language)} />}
-      {plan.steps.length === 0 && <EmptyState>{say('plan.nothing')}</EmptyState>}
+      {plan.steps.length === 0 && <EmptyState>{t('plan.nothing')}</EmptyState>}
       <ol className={style['stages']}>
         {plan.stages.map((stage) => {
           const steps = plan.steps.filter((step) => step.stage === stage.id);
           if (steps.length === 0) return null;
           return (
             <li key={stage.id}>
-              <h3>{say('plan.stage', {title: read(stage.title), count: steps.length})}</h3>
+              <h3>{t('plan.stage', {title: read(stage.title), count: steps.length})}</h3>
               {steps.map((step) => (
                 <OneStep key={step.id} step={step} />
               ))}
@@ -47,7 +47,7 @@ export function PlanView({plan}: {readonly plan: ShownPlan}): ReactNode {
 }
 
 function OneStep({step}: {readonly step: ShownStep}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const read = usePlanWords();
   return (
     <details className={style['step']}>
@@ -57,11 +57,11 @@ function OneStep({step}: {readonly step: ShownStep}): ReactNode {
         <span className={style['operation']}>{operationLine(step.operation)}</span>
       </summary>
       <dl className={style['detail']}>
-        <Checks title={say('plan.before')} checks={step.before} />
-        <Checks title={say('plan.after')} checks={step.after} />
-        <dt>{say('plan.raw')}</dt>
+        <Checks title={t('plan.before')} checks={step.before} />
+        <Checks title={t('plan.after')} checks={step.after} />
+        <dt>{t('plan.raw')}</dt>
         <dd>
-          <RawText title={say('plan.raw')} text={JSON.stringify(step.operation, null, 2)} />
+          <RawText title={t('plan.raw')} text={JSON.stringify(step.operation, null, 2)} />
         </dd>
       </dl>
     </details>

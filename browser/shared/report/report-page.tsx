@@ -10,7 +10,7 @@ import {Note} from '../kit/failure-note.tsx';
 import {PageHead} from '../kit/page-head.tsx';
 import {ResourceView} from '../kit/resource-view.tsx';
 import {useResource} from '../resource/use-resource.ts';
-import {useSay, useWords} from '../words/use-words.tsx';
+import {useTranslate, useWords} from '../words/use-words.tsx';
 import {ReportSection} from './report-section.tsx';
 
 const offeredMonths = 36;
@@ -32,7 +32,7 @@ function save(name: string, content: string): void {
 }
 
 export function ReportPage({scope}: {readonly scope: ReportScope}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {language} = useWords();
   const [from, setFrom] = useState(monthsAgo(2));
   const [to, setTo] = useState(monthsAgo(0));
@@ -41,15 +41,15 @@ export function ReportPage({scope}: {readonly scope: ReportScope}): ReactNode {
   const months = Array.from({length: offeredMonths}, (_, index) => monthsAgo(index));
   return (
     <>
-      <PageHead title={say(`report.${scope}`)} lead={report?.subtitle}>
+      <PageHead title={t(`report.${scope}`)} lead={report?.subtitle}>
         <NativeSelect
-          aria-label={say('report.from')}
+          aria-label={t('report.from')}
           value={from}
           onChange={(event) => setFrom(event.currentTarget.value)}
           data={months.filter((month) => month <= to)}
         />
         <NativeSelect
-          aria-label={say('report.to')}
+          aria-label={t('report.to')}
           value={to}
           onChange={(event) => setTo(event.currentTarget.value)}
           data={months.filter((month) => month >= from)}
@@ -61,7 +61,7 @@ export function ReportPage({scope}: {readonly scope: ReportScope}): ReactNode {
             disabled={report === null}
             onClick={() => report && save(`report-${from}-${to}.${format}`, print(report))}
           >
-            {say('report.download', {format: format.toUpperCase()})}
+            {t('report.download', {format: format.toUpperCase()})}
           </Button>
         ))}
       </PageHead>

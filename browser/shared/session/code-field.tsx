@@ -2,14 +2,14 @@
 
 import {TextInput, type TextInputProps} from '@mantine/core';
 import type {ReactNode} from 'react';
-import {useSay} from '../words/use-words.tsx';
+import {useTranslate} from '../words/use-words.tsx';
 
 export function CodeField(props: Pick<TextInputProps, 'description' | 'error' | 'autoFocus'>): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   return (
     <TextInput
       name="code"
-      label={say('factor.code')}
+      label={t('factor.code')}
       autoComplete="one-time-code"
       autoCapitalize="none"
       spellCheck={false}

@@ -6,7 +6,7 @@ import {useState} from 'react';
 import type {ApiRequest} from '../api/call-api.ts';
 import {FailureNote} from '../kit/failure-note.tsx';
 import {useMutation} from '../resource/use-mutation.ts';
-import {useSay} from '../words/use-words.tsx';
+import {useTranslate} from '../words/use-words.tsx';
 import {CodeField, codeIn} from './code-field.tsx';
 
 type CodeFormProps<T> = {
@@ -18,7 +18,7 @@ type CodeFormProps<T> = {
 };
 
 export function CodeForm<T>({button, autoFocus = false, requestFor, done, cancel}: CodeFormProps<T>): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {busy, failure, order} = useMutation();
   const [isEmpty, setEmpty] = useState(false);
   const submit = async (event: FormEvent<HTMLFormElement>): Promise<void> => {
@@ -33,13 +33,13 @@ export function CodeForm<T>({button, autoFocus = false, requestFor, done, cancel
   return (
     <form className="stack" onSubmit={(event) => void submit(event)} noValidate>
       {failure !== null && <FailureNote failure={failure} />}
-      <CodeField autoFocus={autoFocus} error={isEmpty && say('factor.code-needed')} />
+      <CodeField autoFocus={autoFocus} error={isEmpty && t('factor.code-needed')} />
       <Group gap="xs">
         <Button type="submit" loading={busy}>
           {button}
         </Button>
         <Button variant="default" onClick={cancel}>
-          {say('frame.cancel')}
+          {t('frame.cancel')}
         </Button>
       </Group>
     </form>

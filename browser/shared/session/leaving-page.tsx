@@ -6,14 +6,14 @@ import {useEffect, useState} from 'react';
 import type {Failure} from '../api/failure.ts';
 import {failureText} from '../api/failure.ts';
 import {Note} from '../kit/failure-note.tsx';
-import {useSay} from '../words/use-words.tsx';
+import {useTranslate} from '../words/use-words.tsx';
 import {OutsideFrame} from './outside-frame.tsx';
 import {endSession} from './sign-out.ts';
 
 const retryMs = 3_000;
 
 export function LeavingPage({left}: {readonly left: () => void}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const [failure, setFailure] = useState<Failure | null>(null);
   const [round, setRound] = useState(0);
   useEffect(() => {
@@ -31,14 +31,14 @@ export function LeavingPage({left}: {readonly left: () => void}): ReactNode {
     };
   }, [round, left]);
   return (
-    <OutsideFrame title={say('frame.sign-out')}>
+    <OutsideFrame title={t('frame.sign-out')}>
       {failure === null ? (
-        <p role="status">{say('leave.under-way')}</p>
+        <p role="status">{t('leave.under-way')}</p>
       ) : (
         <>
-          <Note level="critical">{say('leave.failed', {what: failureText(failure, say).what})}</Note>
-          <p>{say('leave.stay')}</p>
-          <Button onClick={() => setRound((count) => count + 1)}>{say('frame.again')}</Button>
+          <Note level="critical">{t('leave.failed', {what: failureText(failure, t).what})}</Note>
+          <p>{t('leave.stay')}</p>
+          <Button onClick={() => setRound((count) => count + 1)}>{t('frame.again')}</Button>
         </>
       )}
     </OutsideFrame>

@@ -13,8 +13,8 @@ import {type Credentials, type Setup, startSetup} from '../api/second-factor.ts'
 import type {Account} from '../api/session.ts';
 import {account} from '../api/session.ts';
 import {Note} from '../kit/failure-note.tsx';
-import type {Say} from '../words/use-words.tsx';
-import {useSay} from '../words/use-words.tsx';
+import type {Translate} from '../words/use-words.tsx';
+import {useTranslate} from '../words/use-words.tsx';
 import {CodeForm} from './code-form.tsx';
 import {OutsideFrame} from './outside-frame.tsx';
 import {OutsideProvider} from './outside-provider.tsx';
@@ -29,26 +29,26 @@ type SecondStep =
   | {readonly kind: 'setup'; readonly setup: Setup};
 
 export function LoginPage({ended, entered}: LoginPageProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const [step, setStep] = useState<SecondStep | null>(null);
   const cancel = (): void => setStep(null);
   if (step === null) return <PasswordStep ended={ended} entered={entered} proceed={setStep} />;
   if (step.kind === 'setup')
     return (
-      <OutsideFrame title={say('factor.setup-title')}>
-        <p className="quiet">{say('factor.required')}</p>
+      <OutsideFrame title={t('factor.setup-title')}>
+        <p className="quiet">{t('factor.required')}</p>
         <SecondFactorSetup setup={step.setup} done={entered} cancel={cancel} />
       </OutsideFrame>
     );
   if (step.kind === 'setup-code')
     return (
-      <OutsideFrame title={say('factor.setup-title')}>
+      <OutsideFrame title={t('factor.setup-title')}>
         <p className="quiet">
-          {say('factor.required')} {say('factor.setup-code-rule')}
+          {t('factor.required')} {t('factor.setup-code-rule')}
         </p>
         <CodeForm
           autoFocus
-          button={say('factor.continue')}
+          button={t('factor.continue')}
           requestFor={(code) => startSetup({...step.credentials, code})}
           done={(setup) => setStep({kind: 'setup', setup})}
           cancel={cancel}
@@ -56,11 +56,11 @@ export function LoginPage({ended, entered}: LoginPageProps): ReactNode {
       </OutsideFrame>
     );
   return (
-    <OutsideFrame title={say('factor.title')}>
-      <p className="quiet">{say('factor.code-rule')}</p>
+    <OutsideFrame title={t('factor.title')}>
+      <p className="quiet">{t('factor.code-rule')}</p>
       <CodeForm
         autoFocus
-        button={say('login.button')}
+        button={t('login.button')}
         requestFor={(code) => loginRequest({...step.credentials, code})}
         done={({user}) => entered(user)}
         cancel={cancel}
@@ -73,7 +73,7 @@ type PasswordStepProps = LoginPageProps & {readonly proceed: (step: SecondStep) 
 
 function PasswordStep(props: PasswordStepProps): ReactNode {
   const {ended} = props;
-  const say = useSay();
+  const t = useTranslate();
   const [fault, setFault] = useState<string | null>(null);
   const [busy, setBusy] = useState(false);
   const password = useRef<HTMLInputElement>(null);
@@ -82,32 +82,32 @@ function PasswordStep(props: PasswordStepProps): ReactNode {
     event.preventDefault();
     const fields = new FormData(event.currentTarget);
     const [name, word] = [String(fields.get('name') ?? '').trim(), String(fields.get('password') ?? '')];
-    if (name === '' || word === '') return setFault(say('login.needed'));
+    if (name === '' || word === '') return setFault(t('login.needed'));
     setBusy(true);
     const failure = await signIn({name, password: word}, props);
     setBusy(false);
     if (failure === null) return;
-    setFault(loginFault(failure, say));
+    setFault(loginFault(failure, t));
     if (password.current !== null) password.current.value = '';
     password.current?.focus();
   };
 
   return (
-    <OutsideFrame title={say('login.title')}>
-      {ended && fault === null && <Note level="info">{say('login.ended')}</Note>}
+    <OutsideFrame title={t('login.title')}>
+      {ended && fault === null && <Note level="info">{t('login.ended')}</Note>}
       {!ended && fault === null && <OutsideRefusal />}
       {fault !== null && <Note level="critical">{fault}</Note>}
       <form className="stack" onSubmit={(event) => void submit(event)} noValidate>
-        <TextInput name="name" label={say('login.name')} autoComplete="username" autoCapitalize="none" autoFocus />
+        <TextInput name="name" label={t('login.name')} autoComplete="username" autoCapitalize="none" autoFocus />
         <PasswordInput
           ref={password}
           name="password"
-          label={say('login.password')}
+          label={t('login.password')}
           autoComplete="current-password"
-          visibilityToggleButtonProps={{'aria-label': say('login.password')}}
+          visibilityToggleButtonProps={{'aria-label': t('login.password')}}
         />
         <Button type="submit" loading={busy} fullWidth>
-          {say('login.button')}
+          {t('login.button')}
         </Button>
       </form>
       <OutsideProvider />
@@ -136,12 +136,12 @@ async function signIn(credentials: Credentials, {entered, proceed}: PasswordStep
 }
 
 /** Prefers the auth service's own message, which distinguishes a wrong password from a locked account. */
-function loginFault(failure: Failure, say: Say): string {
+function loginFault(failure: Failure, t: Translate): string {
   if (failure.kind === 'told' && (failure.status === 429 || failure.status === 423)) {
-    if (failure.retryAfter === null) return failure.what || say('login.locked-some');
-    return say('login.locked', {wait: formatDuration(failure.retryAfter * 1000)});
+    if (failure.retryAfter === null) return failure.what || t('login.locked-some');
+    return t('login.locked', {wait: formatDuration(failure.retryAfter * 1000)});
   }
-  const {what, hint} = failureText(failure, say);
-  if (failure.kind === 'status' && failure.status === 401) return say('login.wrong');
+  const {what, hint} = failureText(failure, t);
+  if (failure.kind === 'status' && failure.status === 401) return t('login.wrong');
   return hint === null ? what : `${what} ${hint}`;
 }

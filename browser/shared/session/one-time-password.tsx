@@ -4,7 +4,7 @@ import {Button} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {CommandLine} from '../kit/command-line.tsx';
 import {Note} from '../kit/failure-note.tsx';
-import {useSay} from '../words/use-words.tsx';
+import {useTranslate} from '../words/use-words.tsx';
 
 export type IssuedPassword = {readonly name: string; readonly password: string; readonly isSetupCode?: true};
 
@@ -15,15 +15,15 @@ export function OneTimePassword({
   readonly given: IssuedPassword;
   readonly noted: () => void;
 }): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   return (
     <Note level="warning">
       <p style={{margin: '0 0 0.5rem'}}>
-        {say(given.isSetupCode ? 'users.setup-code-of' : 'users.once', {name: given.name})}
+        {t(given.isSetupCode ? 'users.setup-code-of' : 'users.once', {name: given.name})}
       </p>
       <CommandLine command={given.password} />
       <Button variant="default" size="xs" mt="sm" onClick={noted}>
-        {say('users.noted')}
+        {t('users.noted')}
       </Button>
     </Note>
   );

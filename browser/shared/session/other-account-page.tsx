@@ -4,7 +4,7 @@ import {Button} from '@mantine/core';
 import type {ReactNode} from 'react';
 import type {Account} from '../api/session.ts';
 import {Note} from '../kit/failure-note.tsx';
-import {useSay} from '../words/use-words.tsx';
+import {useTranslate} from '../words/use-words.tsx';
 import {OutsideFrame} from './outside-frame.tsx';
 
 type OtherAccountPageProps = {
@@ -17,19 +17,19 @@ type OtherAccountPageProps = {
 };
 
 export function OtherAccountPage({owner, other, goOn, signIn}: OtherAccountPageProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const names = {owner: owner.name, other: other.name};
   return (
-    <OutsideFrame title={say('other.title')}>
-      <Note level="warning">{say('other.what', names)}</Note>
+    <OutsideFrame title={t('other.title')}>
+      <Note level="warning">{t('other.what', names)}</Note>
       <div className="stack">
         <Button fullWidth onClick={goOn}>
-          {say('other.go-on', names)}
+          {t('other.go-on', names)}
         </Button>
         <Button fullWidth variant="default" onClick={signIn}>
-          {say('other.sign-in', names)}
+          {t('other.sign-in', names)}
         </Button>
-        <p className="quiet">{say('other.rule', names)}</p>
+        <p className="quiet">{t('other.rule', names)}</p>
       </div>
     </OutsideFrame>
   );

@@ -4,11 +4,11 @@ import type {ReactNode} from 'react';
 import {useEffect} from 'react';
 import {Mark} from '../frame/mark.tsx';
 import {LanguageButton, SchemeButton} from '../frame/preference-buttons.tsx';
-import {useSay} from '../words/use-words.tsx';
+import {useTranslate} from '../words/use-words.tsx';
 import style from './outside-frame.module.css';
 
 export function OutsideFrame({title, children}: {readonly title: string; readonly children: ReactNode}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   useEffect(() => {
     // This hides the title of the previous user's page.
     document.title = `${title} · hpcha`;
@@ -20,7 +20,7 @@ export function OutsideFrame({title, children}: {readonly title: string; readonl
           <Mark size={26} />
           <span>
             <b>hpcha</b>
-            <span className={style['lead']}>{say('login.lead')}</span>
+            <span className={style['lead']}>{t('login.lead')}</span>
           </span>
         </p>
         <h1 className={style['title']}>{title}</h1>

@@ -6,7 +6,7 @@ import * as z from 'zod/mini';
 import {object} from '../api/schema.ts';
 import {Note} from '../kit/failure-note.tsx';
 import {useResource} from '../resource/use-resource.ts';
-import {useSay} from '../words/use-words.tsx';
+import {useTranslate} from '../words/use-words.tsx';
 
 const provider = object({enabled: z.boolean(), ready: z._default(z.boolean(), true)});
 
@@ -15,21 +15,21 @@ const place = /^\/(?:[\w.-]+\/?)*$/;
 
 /** Renders nothing until the provider's state is known. The password form is always available. */
 export function OutsideProvider(): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const {value} = useResource({path: '/api/auth/oidc', schema: provider});
   if (value === null || !value.enabled) return null;
-  if (!value.ready) return <Note level="warning">{say('login.oidc-not-ready')}</Note>;
+  if (!value.ready) return <Note level="warning">{t('login.oidc-not-ready')}</Note>;
   const here = place.test(location.pathname) ? location.pathname : '/';
   return (
     <>
-      <Divider label={say('login.or')} my="md" />
+      <Divider label={t('login.or')} my="md" />
       <Button
         component="a"
         variant="default"
         fullWidth
         href={`/api/auth/oidc/start?${new URLSearchParams({to: here})}`}
       >
-        {say('login.oidc')}
+        {t('login.oidc')}
       </Button>
     </>
   );

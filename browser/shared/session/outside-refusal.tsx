@@ -7,7 +7,7 @@ import {
   signInFailures,
 } from '../../../src/base/core/web/sign-in-failure.ts';
 import {Note} from '../kit/failure-note.tsx';
-import {useSay} from '../words/use-words.tsx';
+import {useTranslate} from '../words/use-words.tsx';
 
 const texts = {
   failed: 'login.oidc-failed',
@@ -27,10 +27,10 @@ export function outsideReason(search: string): SignInFailure | null {
 
 /** Removes the reason from the URL after showing it, so that it is not bookmarked or shared. */
 export function OutsideRefusal(): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const [reason] = useState(() => outsideReason(location.search));
   useEffect(() => {
     if (reason !== null) history.replaceState(history.state, '', location.pathname);
   }, [reason]);
-  return reason === null ? null : <Note level="warning">{say(texts[reason])}</Note>;
+  return reason === null ? null : <Note level="warning">{t(texts[reason])}</Note>;
 }

@@ -8,8 +8,8 @@ import type {Failure} from '../api/failure.ts';
 import {ignoredBody} from '../api/schema.ts';
 import {FailureNote, Note} from '../kit/failure-note.tsx';
 import {fieldFaults} from '../kit/field-faults.ts';
-import type {Say} from '../words/use-words.tsx';
-import {useSay} from '../words/use-words.tsx';
+import type {Translate} from '../words/use-words.tsx';
+import {useTranslate} from '../words/use-words.tsx';
 
 /** The auth service enforces this too. Checking here saves a request. */
 const minPasswordLength = 12;
@@ -17,7 +17,7 @@ const minPasswordLength = 12;
 type PasswordFormProps = {readonly name: string; readonly changed?: () => void};
 
 export function PasswordForm({name, changed}: PasswordFormProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   const [fault, setFault] = useState<Fault | null>(null);
   const [failure, setFailure] = useState<Failure | null>(null);
   const [isDone, setDone] = useState(false);
@@ -28,7 +28,7 @@ export function PasswordForm({name, changed}: PasswordFormProps): ReactNode {
     const form = event.currentTarget;
     const fields = new FormData(form);
     const of = (field: string): string => String(fields.get(field) ?? '');
-    const wrong = faultOf(of('old'), of('new'), of('again'), say);
+    const wrong = faultOf(of('old'), of('new'), of('again'), t);
     setFault(wrong);
     setFailure(null);
     setDone(false);
@@ -52,21 +52,21 @@ export function PasswordForm({name, changed}: PasswordFormProps): ReactNode {
 
   return (
     <form className="stack" onSubmit={(event) => void submit(event)} noValidate>
-      {isDone && <Note level="ok">{say('password.done')}</Note>}
+      {isDone && <Note level="ok">{t('password.done')}</Note>}
       {refused.rest !== null && <FailureNote failure={refused.rest} />}
       <input type="text" name="name" autoComplete="username" value={name} readOnly hidden />
-      <PasswordInput name="old" label={say('password.old')} error={at('old')} autoComplete="current-password" />
+      <PasswordInput name="old" label={t('password.old')} error={at('old')} autoComplete="current-password" />
       <PasswordInput
         name="new"
-        label={say('password.new')}
-        description={say('password.rule', {count: minPasswordLength})}
+        label={t('password.new')}
+        description={t('password.rule', {count: minPasswordLength})}
         error={at('new')}
         autoComplete="new-password"
       />
-      <PasswordInput name="again" label={say('password.again')} error={at('again')} autoComplete="new-password" />
+      <PasswordInput name="again" label={t('password.again')} error={at('again')} autoComplete="new-password" />
       <div>
         <Button type="submit" loading={busy}>
-          {say('password.button')}
+          {t('password.button')}
         </Button>
       </div>
     </form>
@@ -75,9 +75,9 @@ export function PasswordForm({name, changed}: PasswordFormProps): ReactNode {
 
 type Fault = {readonly field: 'old' | 'new' | 'again'; readonly text: string};
 
-function faultOf(old: string, next: string, again: string, say: Say): Fault | null {
+function faultOf(old: string, next: string, again: string, t: Translate): Fault | null {
   if ([...next].length < minPasswordLength)
-    return {field: 'new', text: say('password.short', {count: minPasswordLength})};
-  if (next !== again) return {field: 'again', text: say('password.differ')};
-  return next === old ? {field: 'new', text: say('password.same')} : null;
+    return {field: 'new', text: t('password.short', {count: minPasswordLength})};
+  if (next !== again) return {field: 'again', text: t('password.differ')};
+  return next === old ? {field: 'new', text: t('password.same')} : null;
 }

@@ -6,22 +6,22 @@ import type {ReactNode} from 'react';
 import {confirmSetup, type Setup} from '../api/second-factor.ts';
 import type {Account} from '../api/session.ts';
 import {CommandLine} from '../kit/command-line.tsx';
-import {useSay} from '../words/use-words.tsx';
+import {useTranslate} from '../words/use-words.tsx';
 import {CodeForm} from './code-form.tsx';
 import style from './second-factor-setup.module.css';
 
 type SetupProps = {readonly setup: Setup; readonly done: (account: Account) => void; readonly cancel: () => void};
 
 export function SecondFactorSetup({setup, done, cancel}: SetupProps): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   return (
     <div className={style['steps']}>
-      <p>{say('factor.scan')}</p>
+      <p>{t('factor.scan')}</p>
       {/* Scanners need a light margin of four modules, also on a dark page. */}
-      <QRCodeSVG value={setup.uri} size={200} marginSize={4} title={say('factor.qr')} />
+      <QRCodeSVG value={setup.uri} size={200} marginSize={4} title={t('factor.qr')} />
       <CommandLine command={setup.key.replace(/.{4}(?=.)/g, '$& ')} />
-      <p>{say('factor.save')}</p>
-      <ul className={style['codes']} aria-label={say('factor.recovery-codes')}>
+      <p>{t('factor.save')}</p>
+      <ul className={style['codes']} aria-label={t('factor.recovery-codes')}>
         {setup.recoveryCodes.map((code) => (
           <li key={code}>
             <code>{code}</code>
@@ -31,13 +31,13 @@ export function SecondFactorSetup({setup, done, cancel}: SetupProps): ReactNode 
       <CopyButton value={setup.recoveryCodes.join('\n')}>
         {({copied, copy}) => (
           <Button variant="default" size="xs" onClick={copy}>
-            {say(copied ? 'frame.copied' : 'factor.copy-codes')}
+            {t(copied ? 'frame.copied' : 'factor.copy-codes')}
           </Button>
         )}
       </CopyButton>
-      <p>{say('factor.confirm')}</p>
+      <p>{t('factor.confirm')}</p>
       <CodeForm
-        button={say('factor.turn-on')}
+        button={t('factor.turn-on')}
         requestFor={(code) => confirmSetup(setup, code)}
         done={({user}) => done(user)}
         cancel={cancel}

@@ -9,7 +9,7 @@ import type {Account} from '../api/session.ts';
 import {account as accountSchema} from '../api/session.ts';
 import {FailureNote} from '../kit/failure-note.tsx';
 import {useRoute} from '../route/router.tsx';
-import {useSay} from '../words/use-words.tsx';
+import {useTranslate} from '../words/use-words.tsx';
 import {FirstPassword} from './first-password.tsx';
 import {LeavingPage} from './leaving-page.tsx';
 import {LoginPage} from './login-page.tsx';
@@ -36,7 +36,7 @@ type Gate =
  */
 export function SessionGate({children}: {readonly children: ReactNode}): ReactNode {
   const {gate, owner, front, look, arrive, leave, showLogin} = useGate();
-  const say = useSay();
+  const t = useTranslate();
   const [password, showOwnPassword] = useState<string | null>(null);
   const session = useMemo(
     () => (owner === null ? null : {account: owner, signOut: leave, showOwnPassword}),
@@ -44,7 +44,7 @@ export function SessionGate({children}: {readonly children: ReactNode}): ReactNo
   );
   if (password !== null)
     return (
-      <OutsideFrame title={say('users.reset')}>
+      <OutsideFrame title={t('users.reset')}>
         <OneTimePassword given={{name: owner?.name ?? '', password}} noted={front} />
       </OutsideFrame>
     );
@@ -128,18 +128,18 @@ function useGate() {
 }
 
 function CheckingSession(): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   return (
-    <OutsideFrame title={say('login.title')}>
-      <p role="status">{say('login.checking')}</p>
+    <OutsideFrame title={t('login.title')}>
+      <p role="status">{t('login.checking')}</p>
     </OutsideFrame>
   );
 }
 
 function SessionCheckFailed({failure, again}: {readonly failure: Failure; readonly again: () => void}): ReactNode {
-  const say = useSay();
+  const t = useTranslate();
   return (
-    <OutsideFrame title={say('login.title')}>
+    <OutsideFrame title={t('login.title')}>
       <FailureNote failure={failure} again={again} />
     </OutsideFrame>
   );

@@ -35,9 +35,9 @@ export function useWords(): Words {
   return useContext(WordsContext);
 }
 
-export type Say = (id: TextId, params?: Params) => string;
+export type Translate = (id: TextId, params?: Params) => string;
 
-export function useSay(): Say {
+export function useTranslate(): Translate {
   const {language} = useWords();
   return useCallback((id, params) => textOf(language, id, params), [language]);
 }

@@ -16,7 +16,7 @@ export type ReadCommand = {
   /** The remote command is killed after this time, and its channel is closed one second later. */
   readonly timeoutMs: number;
   /** The accepted exit codes, [0] by default. Any other exit code makes the reading fail. */
-  readonly answers?: readonly number[];
+  readonly acceptedExitCodes?: readonly number[];
 };
 
 /** One command and its output, kept so that the operator can verify a verdict. */

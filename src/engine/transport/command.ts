@@ -47,7 +47,7 @@ export function toOutput(raw: RawOutput): Output {
  */
 export function acceptedOutput(command: ReadCommand, raw: RawOutput, where: string): Output {
   const output = toOutput(raw);
-  if ((command.answers ?? [0]).includes(output.exitCode)) return output;
+  if ((command.acceptedExitCodes ?? [0]).includes(output.exitCode)) return output;
   throw readFailure(command, output, where);
 }
 

@@ -1,9 +1,9 @@
 // The errors and error helpers that all transports share.
 
+import {cleanText} from '../../base/core/clean-text.ts';
 import {HpchaError, isHpchaError} from '../../base/core/error.ts';
 import type {Text} from '../../base/core/message.ts';
 import {t} from '../../base/text/phrases.ts';
-import {cleanText} from './output.ts';
 
 /** The error for an aborted call. It is `cancelled`, unless the abort reason is a timeout or an HpchaError. */
 export function abortError(signal: AbortSignal, where: string): HpchaError {

@@ -2,8 +2,6 @@
 
 import {cleanText} from '../../base/core/clean-text.ts';
 
-export {cleanText};
-
 /** Decodes and sanitises bytes from a host. Invalid UTF-8 is dropped. */
 export function cleanBytes(bytes: Uint8Array): string {
   return cleanText(new TextDecoder('utf-8', {fatal: false, ignoreBOM: true}).decode(bytes));

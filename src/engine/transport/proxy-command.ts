@@ -2,12 +2,12 @@
 
 import {spawn} from 'node:child_process';
 import {type Duplex, duplexPair} from 'node:stream';
+import {cleanText} from '../../base/core/clean-text.ts';
 import {HpchaError} from '../../base/core/error.ts';
 import type {Text} from '../../base/core/message.ts';
 import {t} from '../../base/text/phrases.ts';
 import {bounded} from './deadlines.ts';
 import {messageOf, timeoutError} from './errors.ts';
-import {cleanText} from './output.ts';
 import type {SshSettings} from './ssh-settings.ts';
 
 const maxErrorLength = 500;

@@ -3,6 +3,7 @@
 import {Socket} from 'node:net';
 import type {Duplex} from 'node:stream';
 import type {Redis} from 'ioredis';
+import {cleanText} from '../../base/core/clean-text.ts';
 import {HpchaError, isHpchaError} from '../../base/core/error.ts';
 import type {Secret} from '../../base/core/secret.ts';
 import {t} from '../../base/text/phrases.ts';
@@ -10,7 +11,6 @@ import {waitFor} from './deadlines.ts';
 import {lostError, messageOf, timeoutError} from './errors.ts';
 import type {RedisReply} from './host.ts';
 import type {Link} from './link.ts';
-import {cleanText} from './output.ts';
 import type {OpenedClient} from './warm-connection.ts';
 import {WarmConnection} from './warm-connection.ts';
 

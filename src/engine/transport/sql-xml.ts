@@ -1,10 +1,10 @@
 // Parses the output of `mariadb --xml`, the only client format in which NULL, tabs and newlines are unambiguous.
 
 import {XMLParser} from 'fast-xml-parser';
+import {cleanText} from '../../base/core/clean-text.ts';
 import {HpchaError} from '../../base/core/error.ts';
 import {t} from '../../base/text/phrases.ts';
 import type {SqlRow} from './host.ts';
-import {cleanText} from './output.ts';
 
 type Field = {readonly name: string; readonly '#text'?: string; readonly 'xsi:nil'?: string};
 type Document = {readonly resultset: {readonly row?: readonly {readonly field?: readonly Field[]}[]}};

@@ -2,6 +2,7 @@
 
 import type {Duplex} from 'node:stream';
 import type {Connection, QueryError} from 'mysql2';
+import {cleanText} from '../../base/core/clean-text.ts';
 import {HpchaError, isHpchaError} from '../../base/core/error.ts';
 import type {Secret} from '../../base/core/secret.ts';
 import {t} from '../../base/text/phrases.ts';
@@ -9,7 +10,6 @@ import {bounded} from './deadlines.ts';
 import {lostError, messageOf, timeoutError} from './errors.ts';
 import type {SqlRow} from './host.ts';
 import type {Link, StreamTarget} from './link.ts';
-import {cleanText} from './output.ts';
 import type {OpenedClient} from './warm-connection.ts';
 import {WarmConnection} from './warm-connection.ts';
 

@@ -13,7 +13,8 @@ import {emptySshConfig, readSshConfig, type SshConfigFile} from './ssh-config-fi
 import {connectSsh, type OpenVia} from './ssh-connect.ts';
 import {SshLink} from './ssh-link.ts';
 import {SshSession} from './ssh-session.ts';
-import {type JumpSpec, type SshEnvironment, type SshSettings, settingsFor, settingsForJump} from './ssh-settings.ts';
+import {type JumpSpec, type SshSettings, settingsFor, settingsForJump} from './ssh-settings.ts';
+import type {SshEnvironment} from './ssh-tokens.ts';
 
 const openStreamMs = 4000;
 /** Stops a loop of jump hosts. */

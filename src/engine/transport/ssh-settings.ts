@@ -5,17 +5,7 @@ import {HpchaError} from '../../base/core/error.ts';
 import {t} from '../../base/text/phrases.ts';
 import type {SshConfig} from '../config/schema.ts';
 import {addressIn, firstWord, type SshConfigFile, type SshLine} from './ssh-config-file.ts';
-import {pathExpander} from './ssh-tokens.ts';
-
-/** The parts of the environment that ssh uses. */
-export type SshEnvironment = {
-  readonly home: string;
-  readonly agent: string | undefined;
-  /** The local user. */
-  readonly login: string;
-  /** For `${NAME}` in paths. The default is the environment of this process. */
-  readonly variables?: Readonly<Record<string, string | undefined>>;
-};
+import {pathExpander, type SshEnvironment} from './ssh-tokens.ts';
 
 export type SshSettings = {
   /** The host to name in messages. */

@@ -3,7 +3,6 @@
 import {hostname} from 'node:os';
 import {shortName} from '../../base/core/short-name.ts';
 import type {ConnectTarget} from './ssh-errors.ts';
-import type {SshEnvironment} from './ssh-settings.ts';
 
 /** What `expand` cannot replace stays in the path, and is added to `unknownTokens`. */
 export function pathExpander(
@@ -21,3 +20,13 @@ export function pathExpander(
   };
   return {expand: (path) => path.replace(/^~(?=\/|$)/, '%d').replaceAll(/%(.)|\$\{(\w+)\}/g, valueFor), unknownTokens};
 }
+
+/** The parts of the environment that ssh uses. */
+export type SshEnvironment = {
+  readonly home: string;
+  readonly agent: string | undefined;
+  /** The local user. */
+  readonly login: string;
+  /** For `${NAME}` in paths. The default is the environment of this process. */
+  readonly variables?: Readonly<Record<string, string | undefined>>;
+};

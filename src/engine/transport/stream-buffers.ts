@@ -1,8 +1,8 @@
 // Collects a command's output as it arrives: as complete lines, or as bytes up to a limit.
 
 import {StringDecoder} from 'node:string_decoder';
+import {cleanText} from '../../base/core/clean-text.ts';
 import {outputLimitBytes} from './link.ts';
-import {cleanText} from './output.ts';
 
 /** A longer line is emitted in pieces of about this many characters. */
 const maxLineLength = 16 * 1024;

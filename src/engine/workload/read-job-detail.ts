@@ -1,5 +1,6 @@
 // Reads one job with its resource usage, its script and the end of its output.
 
+import {cleanText} from '../../base/core/clean-text.ts';
 import {HpchaError, toHpchaError} from '../../base/core/error.ts';
 import type {Job} from '../../base/core/job.ts';
 import type {Text} from '../../base/core/message.ts';
@@ -12,7 +13,6 @@ import type {JobDetail, JobFile, JobUsage, Part} from '../../base/core/workload.
 import {t} from '../../base/text/phrases.ts';
 import {hostNamed} from '../config/hosts.ts';
 import {lastOutput} from '../transport/errors.ts';
-import {cleanText} from '../transport/output.ts';
 import type {SlurmClient} from './slurm-client.ts';
 
 const maxFileBytes = 64 * 1024;

@@ -1,12 +1,12 @@
 // Reads the tables of partitions, reservations, QOS and fair share.
 
+import {cleanText} from '../../base/core/clean-text.ts';
 import {formatSlurmTime} from '../../base/core/quantity.ts';
 import {readPartitions} from '../../base/core/slurm/partitions.ts';
 import {parseRecords, splitRows} from '../../base/core/slurm/rows.ts';
 import {stdoutOf} from '../../base/core/slurm/runner.ts';
 import {type Allocation, instantOf} from '../../base/core/slurm/values.ts';
 import type {SlurmTable, TableTopic} from '../../base/core/workload.ts';
-import {cleanText} from '../transport/output.ts';
 import type {SlurmClient} from './slurm-client.ts';
 
 export function readTable(slurm: SlurmClient, topic: TableTopic): Promise<SlurmTable> {

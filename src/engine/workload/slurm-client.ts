@@ -53,7 +53,7 @@ export class SlurmClient implements SlurmRunner {
         argv: ['env', ...settings, slurmProgram(config.slurm, program), ...args],
         privileged: maySudo,
         timeoutMs: options.timeoutMs ?? defaultTimeoutMs,
-        answers: [0, 1],
+        acceptedExitCodes: [0, 1],
       },
       options.onChunk ?? ((chunk) => stdout.add(chunk)),
       this.signal,

@@ -4,13 +4,13 @@
 import {hash} from 'node:crypto';
 import {join} from 'node:path';
 import {programText} from '../../assets.ts';
+import {cleanText} from '../../base/core/clean-text.ts';
 import {includesRole} from '../../base/core/web/accounts.ts';
 import {offersPages} from '../../base/core/web/app-isolation.ts';
 import {appDirectories} from '../../base/core/web/apps.ts';
 import {runProcess} from '../../base/system/run-process.ts';
 import {t} from '../../base/text/phrases.ts';
 import {type App, appNameSchema, parseApp} from '../../engine/config/app-schema.ts';
-import {cleanText} from '../../engine/transport/output.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {getent} from '../getent.ts';
 import type {AsRequestOf} from '../helpers/user/protocol.ts';

@@ -2,20 +2,14 @@
 
 import {createHash, randomBytes} from 'node:crypto';
 import type {FastifyReply, FastifyRequest} from 'fastify';
-import type {WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {type CookieName, cookieAttributes, cookieNames, cookieValues, csrfTokenOf} from '../session/cookies.ts';
-import type {AttemptStore} from './attempts.ts';
-import type {Pam} from './pam/helper-client.ts';
-import type {Passwords} from './passwords.ts';
+import type {AuthDeps} from './auth-deps.ts';
 import {allRefreshTokens} from './refresh-cookies.ts';
 import {renewalObjection} from './renewal-objection.ts';
-import type {SecondFactorStore} from './second-factor/factor.ts';
-import {decideRefresh, idleMs, type Session, type SessionStore} from './session-store.ts';
-import {accessSeconds, type RefreshToken, type RefreshTokens, type SignToken} from './tokens.ts';
-import type {UnixAccounts} from './unix-accounts.ts';
-import {hasProvider, isPamUser, type ShownUser, shownUser, type User, type UserStore} from './user.ts';
-import type {UserHistory} from './user-history.ts';
+import {decideRefresh, idleMs, type Session} from './session-store.ts';
+import {accessSeconds, type RefreshToken} from './tokens.ts';
+import {hasProvider, isPamUser, type ShownUser, shownUser, type User} from './user.ts';
 
 /** The response when a session starts or is refreshed. */
 export type SessionResponse = {
@@ -180,20 +174,3 @@ function agentOf(request: FastifyRequest): string {
     .update(request.headers['user-agent'] ?? '')
     .digest('base64url');
 }
-
-/** The dependencies of Auth's routes: stores, token functions and the hash queue. */
-export type AuthDeps = {
-  readonly context: WebContext;
-  readonly users: UserStore;
-  readonly history: UserHistory;
-  readonly sessions: SessionStore;
-  readonly attempts: AttemptStore;
-  readonly accounts: UnixAccounts;
-  readonly pam: Pam;
-  readonly secondFactors: SecondFactorStore;
-  readonly sign: SignToken;
-  readonly refresh: RefreshTokens;
-  readonly passwords: Passwords;
-  /** A dummy password hash. An unknown name is checked against it, so that it takes as long as a known one. */
-  readonly nobody: string;
-};

@@ -28,7 +28,7 @@ import {errorFields} from '../app/web-log.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {cookieAttributes, cookieNames} from '../session/cookies.ts';
 import {ifGiven, type WebSettings} from '../settings.ts';
-import type {AuthDeps} from './browser-session.ts';
+import type {AuthDeps} from './auth-deps.ts';
 import type {Identity} from './identity.ts';
 import {identityOf, needsUserInfo} from './oidc-claims.ts';
 import {attemptSeconds, reasonOf, signInExternally, signInPage, targetSchema} from './outside-user.ts';

@@ -6,7 +6,7 @@ import type {SignInFailure} from '../../base/core/web/sign-in-failure.ts';
 import {signInFailureParameter} from '../../base/core/web/sign-in-failure.ts';
 import {errorFields} from '../app/web-log.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
-import type {AuthDeps} from './browser-session.ts';
+import type {AuthDeps} from './auth-deps.ts';
 import {beginSession} from './browser-session.ts';
 import {type Identity, IdentityRefused} from './identity.ts';
 import {sendOnwardPage} from './onward-page.ts';

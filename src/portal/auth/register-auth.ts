@@ -5,7 +5,7 @@ import {Secret} from '../../base/core/secret.ts';
 import type {RegisterService, WebContext} from '../app/web-app.ts';
 import {errorFields} from '../app/web-log.ts';
 import {redisAttempts} from './attempts.ts';
-import type {AuthDeps} from './browser-session.ts';
+import type {AuthDeps} from './auth-deps.ts';
 import {databaseAddress, ensureSchema, openGalera} from './database.ts';
 import {addOidcRoutes} from './oidc.ts';
 import {pamHelper} from './pam/helper-client.ts';

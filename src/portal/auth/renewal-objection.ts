@@ -1,6 +1,6 @@
 // Checks at each refresh that the user would still be allowed to sign in.
 
-import type {AuthDeps} from './browser-session.ts';
+import type {AuthDeps} from './auth-deps.ts';
 import {pamObjection} from './pam/pam-role.ts';
 import {requiresSecondFactor} from './second-factor/factor.ts';
 import {hasProvider, type User} from './user.ts';

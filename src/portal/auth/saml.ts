@@ -7,7 +7,7 @@ import type {WebApp} from '../app/web-app.ts';
 import {errorFields} from '../app/web-log.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {cookieAttributes, cookieNames} from '../session/cookies.ts';
-import type {AuthDeps} from './browser-session.ts';
+import type {AuthDeps} from './auth-deps.ts';
 import type {Identity} from './identity.ts';
 import {attemptSeconds, reasonOf, signInExternally, signInPage, targetSchema} from './outside-user.ts';
 import {identityOf} from './saml-attributes.ts';

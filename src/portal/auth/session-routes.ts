@@ -8,8 +8,8 @@ import {errorFields} from '../app/web-log.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {checkCsrf, checkOrigin, checkPageAccount, isPageAccount} from '../session/cookies.ts';
 import {callerOf} from '../session/gate.ts';
+import type {AuthDeps} from './auth-deps.ts';
 import {
-  type AuthDeps,
   beginSession,
   claimsOf,
   clearCookies,

@@ -1,9 +1,9 @@
 // The audit log of portal users: who changed which user, and how. It is kept in auth_db, so all controllers share it.
 
+import {type WebContext} from '../app/web-app.ts';
 import type {RowDataPacket} from 'mysql2/promise';
 import * as z from 'zod';
 import {errorFields} from '../app/web-log.ts';
-import type {AuthDeps} from './browser-session.ts';
 import {type GaleraPool, withTables} from './database.ts';
 
 export type UserEvent =
@@ -29,17 +29,11 @@ export type HistoryQuery = {
   readonly limit: number;
 };
 
-export type UserHistory = {
-  readonly add: (record: UserRecord) => Promise<void>;
-  /** Newest first. */
-  readonly list: (query: HistoryQuery) => Promise<readonly UserRecord[]>;
-};
-
 type Change = {readonly user: string; readonly by: string; readonly from?: string; readonly details?: object};
 
 /** The change has already been made, so a failure to store it does not fail the request. The journal has it too. */
 export async function recordChange(
-  {context, history}: Pick<AuthDeps, 'context' | 'history'>,
+  {context, history}: {readonly context: WebContext; readonly history: UserHistory},
   event: UserEvent,
   {user, by, from, details = {}}: Change,
 ): Promise<void> {
@@ -83,3 +77,9 @@ export function sqlUserHistory(galera: GaleraPool): UserHistory {
       }),
   };
 }
+
+export type UserHistory = {
+  readonly add: (record: UserRecord) => Promise<void>;
+  /** Newest first. */
+  readonly list: (query: HistoryQuery) => Promise<readonly UserRecord[]>;
+};

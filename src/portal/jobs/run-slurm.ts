@@ -1,9 +1,9 @@
 // Runs a Slurm command as the current process user.
 
 import path from 'node:path';
+import {cleanText} from '../../base/core/clean-text.ts';
 import {type SlurmProgram, type SlurmRunner, slurmEnvironment} from '../../base/core/slurm/runner.ts';
 import {runProcess} from '../../base/system/run-process.ts';
-import {cleanText} from '../../engine/transport/output.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 
 export type SlurmCommand = SlurmProgram | 'sbatch' | 'scancel';

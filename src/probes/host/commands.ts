@@ -13,7 +13,7 @@ import {unitShowCommand} from '../units.ts';
 export function peerPingCommand(address: string): ReadCommand {
   return defineCommand('peer-ping', ['ping', '-n', '-q', '-c', '1', '-i', '0.2', '-w', '1', address], {
     timeoutMs: 2_000,
-    answers: [0, 1],
+    acceptedExitCodes: [0, 1],
   });
 }
 
@@ -23,7 +23,7 @@ export function peerPingCommand(address: string): ReadCommand {
  */
 export const operationLockCommand: ReadCommand = defineCommand('operation-lock', ['cat', '/run/hpcha/op.json'], {
   privileged: true,
-  answers: [0, 1],
+  acceptedExitCodes: [0, 1],
 });
 
 /** Reads the latest entries of this controller's audit log. Exit code 1 means that there is no log yet. */
@@ -32,7 +32,7 @@ export const auditTailCommand: ReadCommand = defineCommand(
   ['tail', '-n', '20', '/var/log/hpcha/audit.jsonl'],
   {
     privileged: true,
-    answers: [0, 1],
+    acceptedExitCodes: [0, 1],
   },
 );
 
@@ -51,13 +51,13 @@ export function hostFilesCommand(): ReadCommand {
     '/sys/devices/system/cpu/online',
     '/etc/os-release',
   ];
-  return defineCommand('host-files', ['grep', '-Hs', '', ...files], {answers: [0, 2]});
+  return defineCommand('host-files', ['grep', '-Hs', '', ...files], {acceptedExitCodes: [0, 2]});
 }
 
 /** Reads the sizes of the local filesystems that the services use. df omits missing directories and exits with 1. */
 export function hostDisksCommand(config: ClusterConfig): ReadCommand {
   const columns = '--output=target,size,used,avail,ipcent';
-  return defineCommand('host-disks', ['df', '-B1', columns, ...diskPaths(config)], {answers: [0, 1]});
+  return defineCommand('host-disks', ['df', '-B1', columns, ...diskPaths(config)], {acceptedExitCodes: [0, 1]});
 }
 
 /** Uses the parent of the brick directory, because the directory itself is created only in phase 1. */
@@ -96,7 +96,7 @@ export function hostClockCommand(): ReadCommand {
  * Reads chrony's tracking status as one CSV line. Exit code 1 means that chronyd is not running or refuses the query.
  */
 export function hostTimeCommand(): ReadCommand {
-  return defineCommand('host-time', ['chronyc', '-c', 'tracking'], {answers: [0, 1]});
+  return defineCommand('host-time', ['chronyc', '-c', 'tracking'], {acceptedExitCodes: [0, 1]});
 }
 
 /** Lists the marker files of pending restarts, backups, maintenance and drills. A missing directory is not an error. */
@@ -113,7 +113,7 @@ export function hostMarkerFilesCommand(): ReadCommand {
     '-printf',
     '%p\\n',
   ] as const;
-  return defineCommand('host-marks', argv, {answers: [0, 1], privileged: true});
+  return defineCommand('host-marks', argv, {acceptedExitCodes: [0, 1], privileged: true});
 }
 
 /**
@@ -141,21 +141,21 @@ export function hostTablesCommand(): ReadCommand {
 export const hostFirewallCommand: ReadCommand = defineCommand(
   'host-firewall',
   ['systemctl', 'is-active', 'hpcha-firewall.service'],
-  {answers: [0, 3, 4]},
+  {acceptedExitCodes: [0, 3, 4]},
 );
 
 /** Exit code 2 means that a check has no result on this host. */
 export const userChecksCommand: ReadCommand = defineCommand(
   'user-checks',
   ['grep', '-Hs', '', ...userCheckNames.map((name) => `${userChecksDirectory}/${name}`)],
-  {answers: [0, 1, 2]},
+  {acceptedExitCodes: [0, 1, 2]},
 );
 
 /** Runs only if a user check fails. */
 export const userCheckLogsCommand: ReadCommand = defineCommand(
   'user-check-logs',
   ['grep', '-Has', '', ...userCheckNames.map((name) => `${userChecksDirectory}/logs/${name}`)],
-  {privileged: true, answers: [0, 1, 2]},
+  {privileged: true, acceptedExitCodes: [0, 1, 2]},
 );
 
 export function hostQueuesCommand(): ReadCommand {

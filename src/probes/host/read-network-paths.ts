@@ -14,7 +14,7 @@ export function networkPingCommands(config: ClusterConfig): readonly ReadCommand
 
 /** Without a route, as on an interface that is down, ping exits with 2. */
 function networkPingCommand(address: string): ReadCommand {
-  return {...peerPingCommand(address), name: `network-ping:${address}`, answers: [0, 1, 2]};
+  return {...peerPingCommand(address), name: `network-ping:${address}`, acceptedExitCodes: [0, 1, 2]};
 }
 
 /** A ping that could not be run is left out. */

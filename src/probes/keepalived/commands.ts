@@ -37,12 +37,12 @@ export function vipNeighbourCommand(vip: string): ReadCommand {
 export const vrrpStateFilesCommand: ReadCommand = defineCommand(
   'vrrp-marks',
   ['grep', '-rH', '', vrrpStatePath, vrrpMaintenancePath, vrrpMaintenanceNotePath, vrrpChecksPath],
-  {answers: [0, 1, 2], privileged: true},
+  {acceptedExitCodes: [0, 1, 2], privileged: true},
 );
 
 /** Exit code 1 means that there is no event log. */
 export const vrrpEventsCommand: ReadCommand = defineCommand('vrrp-events', ['tail', '-n', '200', vrrpEventsPath], {
-  answers: [0, 1],
+  acceptedExitCodes: [0, 1],
   privileged: true,
 });
 
@@ -70,7 +70,7 @@ export const keepalivedSetupCommand: ReadCommand = defineCommand(
     ].join('|'),
     keepalivedDirectory,
   ],
-  {answers: [0, 1, 2], privileged: true},
+  {acceptedExitCodes: [0, 1, 2], privileged: true},
 );
 
 /** Reads every line that has no password. The daemon's options provide the name that `@` lines are compared with. */
@@ -79,7 +79,7 @@ export function keepalivedConfCommand(
 ): ReadCommand {
   const unwanted = 'auth_pass|^[[:space:]]*([#!]|[$][a-z0-9_]*(pass|secret|auth|pw))';
   return defineCommand('keepalived-conf', ['grep', '-RHasviE', unwanted, ...targets], {
-    answers: [0, 1, 2],
+    acceptedExitCodes: [0, 1, 2],
     privileged: true,
   });
 }
@@ -97,7 +97,7 @@ export const vrrpJournalCommand: ReadCommand = defineCommand(
     'short-unix',
     '--grep=Entering [A-Z]+ STATE|entering FAULT state',
   ],
-  {answers: [0, 1], privileged: true},
+  {acceptedExitCodes: [0, 1], privileged: true},
 );
 
 export const keepalivedClockCommand: ReadCommand = defineCommand('keepalived-clock', ['date', '+%s.%N']);

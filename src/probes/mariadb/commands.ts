@@ -28,19 +28,19 @@ export function galeraUnitsCommand(): ReadCommand {
 /** Matches by command name, never by arguments. Arguments may contain secrets, and would match this command itself. */
 export function galeraProcessesCommand(): ReadCommand {
   const names = 'mariadbd|mysqld|wsrep_sst_.*|mariabackup|mariadb-backup|mbstream';
-  return defineCommand('galera-processes', ['pgrep', '-l', '-x', names], {answers: [0, 1]});
+  return defineCommand('galera-processes', ['pgrep', '-l', '-x', names], {acceptedExitCodes: [0, 1]});
 }
 
 /** Lists type, size and name of the data directory's entries, and the flag file that turns a start into a bootstrap. */
 export function galeraFilesCommand(): ReadCommand {
   const argv = ['find', '-H', datadir, bootstrapFlag, '-maxdepth', '1', '-printf', '%y %s %p\\n'] as const;
-  return defineCommand('galera-files', argv, {privileged: true, answers: [0, 1]});
+  return defineCommand('galera-files', argv, {privileged: true, acceptedExitCodes: [0, 1]});
 }
 
 /** Runs only if /var/lib/mysql is empty and no option file names a data directory. */
 export function galeraNewDefaultFilesCommand(): ReadCommand {
   const argv = ['find', '-H', newDefaultDatadir, '-maxdepth', '1', '-printf', '%y %s %p\\n'] as const;
-  return defineCommand('galera-new-default-files', argv, {privileged: true, answers: [0, 1]});
+  return defineCommand('galera-new-default-files', argv, {privileged: true, acceptedExitCodes: [0, 1]});
 }
 
 /** Reads grastate.dat and selected lines of the option files. Their other lines may contain secrets. */
@@ -48,7 +48,10 @@ export function galeraLinesCommand(): ReadCommand {
   const settings = '[[:space:]]*wsrep[-_](on|cluster[-_]address|cluster[-_]name|new[-_]cluster)[[:space:]]*(=|$)';
   const keys = `^(${settings}|[[:space:]]*(uuid|seqno|safe_to_bootstrap)[[:space:]]*:)`;
   const files = [`${datadir}/grastate.dat`, '/etc/mysql/my.cnf', '/etc/mysql/conf.d', '/etc/mysql/mariadb.conf.d'];
-  return defineCommand('galera-lines', ['grep', '-rHsE', keys, ...files], {privileged: true, answers: [0, 1, 2]});
+  return defineCommand('galera-lines', ['grep', '-rHsE', keys, ...files], {
+    privileged: true,
+    acceptedExitCodes: [0, 1, 2],
+  });
 }
 
 /** The file in which MariaDB 10.11.18 stores the request made by `galera_new_cluster`. */
@@ -61,25 +64,33 @@ export const optionRoots = ['/etc/my.cnf', '/etc/my.cnf.d', '/etc/mysql', bootst
 export function galeraOptionsCommand(paths: readonly string[] = optionRoots): ReadCommand {
   const keys =
     '^[[:space:]]*([[]|!include|datadir|([a-z]*[-_])*wsrep[-_](on|cluster[-_]address|cluster[-_]name|new[-_]cluster))';
-  return defineCommand('galera-options', ['grep', '-RHasiE', keys, ...paths], {privileged: true, answers: [0, 1, 2]});
+  return defineCommand('galera-options', ['grep', '-RHasiE', keys, ...paths], {
+    privileged: true,
+    acceptedExitCodes: [0, 1, 2],
+  });
 }
 
 /** Reads only grastate.dat. Checks use it before and after a start. */
 export function galeraStateCommand(): ReadCommand {
   return defineCommand('galera-state', ['grep', '-Hs', '', `${datadir}/grastate.dat`], {
     privileged: true,
-    answers: [0, 1, 2],
+    acceptedExitCodes: [0, 1, 2],
   });
 }
 
 /** Exits with 2 if there has been no comparison. */
 export function galeraComparisonCommand(): ReadCommand {
-  return defineCommand('galera-comparison', ['grep', '-as', '', comparisonFile], {privileged: true, answers: [0, 2]});
+  return defineCommand('galera-comparison', ['grep', '-as', '', comparisonFile], {
+    privileged: true,
+    acceptedExitCodes: [0, 2],
+  });
 }
 
 /** Prints when the nightly comparison was set up. Exits with 1 if it never was. */
 export function galeraComparisonTimerCommand(): ReadCommand {
-  return defineCommand('galera-comparison-timer', ['stat', '-c', '%Y', comparisonTimerFile], {answers: [0, 1]});
+  return defineCommand('galera-comparison-timer', ['stat', '-c', '%Y', comparisonTimerFile], {
+    acceptedExitCodes: [0, 1],
+  });
 }
 
 /** The commands of every reading, in addition to the SQL queries. */
@@ -140,24 +151,26 @@ export const redoLogFile = `${datadir}/ib_logfile0`;
 
 export function galeraRecordsCommand(): ReadCommand {
   const argv = ['grep', '-Hs', '', recoveredFile, waitedFile, viewTriedFile, savedViewFile, lastOutFile] as const;
-  return defineCommand('galera-records', argv, {privileged: true, answers: [0, 1, 2]});
+  return defineCommand('galera-records', argv, {privileged: true, acceptedExitCodes: [0, 1, 2]});
 }
 
 /** Reads the modification times of the records and of the redo log, and the current time from the same clock. */
 export function galeraRecordTimesCommand(): ReadCommand {
   const argv = ['stat', '-c', '%n %.9Y', recoveredFile, waitedFile, redoLogFile, nowFile] as const;
-  return defineCommand('galera-record-times', argv, {privileged: true, answers: [0, 1]});
+  return defineCommand('galera-record-times', argv, {privileged: true, acceptedExitCodes: [0, 1]});
 }
 
 export function galeraServerAgeCommand(): ReadCommand {
-  return defineCommand('galera-server-age', ['ps', '-C', 'mariadbd,mysqld', '-o', 'etimes='], {answers: [0, 1]});
+  return defineCommand('galera-server-age', ['ps', '-C', 'mariadbd,mysqld', '-o', 'etimes='], {
+    acceptedExitCodes: [0, 1],
+  });
 }
 
 /** Lists the marker files that the automatic recovery respects. A missing directory is not an error. */
 export function galeraMarkerFilesCommand(): ReadCommand {
   const markers = [heldFile, candidateDirectory, inProgressDirectory, maintenanceRecordFile];
   const argv = ['find', ...markers, '-maxdepth', '1', '-type', 'f'] as const;
-  return defineCommand('galera-marks', argv, {privileged: true, answers: [0, 1]});
+  return defineCommand('galera-marks', argv, {privileged: true, acceptedExitCodes: [0, 1]});
 }
 
 /**
@@ -173,13 +186,16 @@ export function galeraPeerCommand(address: string): ReadCommand {
     '--user=hpcha_probe',
     'ping',
   ];
-  return defineCommand(`galera-peer-${address}`, ['timeout', '4', ...argv], {answers: [0, 1, 124], timeoutMs: 5_000});
+  return defineCommand(`galera-peer-${address}`, ['timeout', '4', ...argv], {
+    acceptedExitCodes: [0, 1, 124],
+    timeoutMs: 5_000,
+  });
 }
 
 /** Tests the Galera port. A server that waits for its component, or is a joiner, is alive but has no open SQL port. */
 export function galeraGroupCommand(address: string): ReadCommand {
   const argv = ['timeout', '2', 'bash', '-c', ': <"/dev/tcp/$0/4567"', address] as const;
-  return defineCommand(`galera-group-${address}`, argv, {answers: [0, 1, 124]});
+  return defineCommand(`galera-group-${address}`, argv, {acceptedExitCodes: [0, 1, 124]});
 }
 
 export function galeraRecoveryCommands(config: ClusterConfig): readonly ReadCommand[] {

@@ -46,7 +46,7 @@ export const slurmctldFilesCommand: ReadCommand = defineCommand(
     '/usr/local/lib/systemd/system/slurmctld.service',
     '/lib/systemd/system/slurmctld.service',
   ],
-  {answers: [0, 1, 2]},
+  {acceptedExitCodes: [0, 1, 2]},
 );
 
 /**
@@ -58,23 +58,23 @@ export function slurmConfCommand(
   targets: readonly string[] = [slurmConfPath(slurm)],
 ): ReadCommand {
   const unwanted = '^[[:space:]]*(#|$|(NodeName|PartitionName|NodeSet|DownNodes)[[:space:]]*=)|Pass[[:space:]]*=';
-  return defineCommand('slurm-conf', ['grep', '-RHaviE', unwanted, ...targets], {answers: [0, 1, 2]});
+  return defineCommand('slurm-conf', ['grep', '-RHaviE', unwanted, ...targets], {acceptedExitCodes: [0, 1, 2]});
 }
 
 export function slurmConfDigestCommand(slurm: SlurmLocation): ReadCommand {
-  return defineCommand('slurm-conf-digest', ['sha256sum', slurmConfPath(slurm)], {answers: [0, 1]});
+  return defineCommand('slurm-conf-digest', ['sha256sum', slurmConfPath(slurm)], {acceptedExitCodes: [0, 1]});
 }
 
 /** Reads every line that can have an effect. It runs only when the digest of the file has changed. */
 export function slurmSettingsCommand(slurm: SlurmLocation): ReadCommand {
   const argv = ['grep', '-aviE', '^[[:space:]]*(#|$)|Pass[[:space:]]*=', slurmConfPath(slurm)] as const;
-  return defineCommand('slurm-settings', argv, {answers: [0, 1, 2]});
+  return defineCommand('slurm-settings', argv, {acceptedExitCodes: [0, 1, 2]});
 }
 
 /** Reads only the digest. The key itself never leaves the host. */
 export const mungeKeyDigestCommand: ReadCommand = defineCommand('munge-key-digest', ['sha256sum', mungeKeyPath], {
   privileged: true,
-  answers: [0, 1],
+  acceptedExitCodes: [0, 1],
 });
 
 /**
@@ -85,12 +85,12 @@ export const mungeKeyDigestCommand: ReadCommand = defineCommand('munge-key-diges
  */
 export function slurmPingCommand(slurm: SlurmLocation): ReadCommand {
   const argv = ['timeout', '3', 'stdbuf', '-oL', slurmProgram(slurm, 'scontrol'), 'ping'] as const;
-  return defineCommand('slurm-ping', argv, {answers: [0, 1, slurmPingTimeoutExitCode], timeoutMs: 4000});
+  return defineCommand('slurm-ping', argv, {acceptedExitCodes: [0, 1, slurmPingTimeoutExitCode], timeoutMs: 4000});
 }
 
 /** Exit code 1 means that the unit is not running. */
 export const slurmRoleCommand: ReadCommand = defineCommand('slurm-role', ['cat', manualFailover.roleFile], {
-  answers: [0, 1],
+  acceptedExitCodes: [0, 1],
 });
 
 /** Reads the last log lines of slurmctld. It runs only if the unit has failed. */
@@ -106,7 +106,7 @@ export const olderSlurmConfPath = '/etc/slurm-llnl/slurm.conf';
 /** Reads the key digest for `auth/slurm`, which needs no munge: slurm.jwks if it exists, otherwise slurm.key. */
 export function slurmKeyDigestCommand(slurm: SlurmLocation): ReadCommand {
   const files = ['jwks', 'key'].map((ending) => slurmConfPath(slurm).replace(/conf$/, ending));
-  return defineCommand('slurm-key-digest', ['sha256sum', ...files], {privileged: true, answers: [0, 1]});
+  return defineCommand('slurm-key-digest', ['sha256sum', ...files], {privileged: true, acceptedExitCodes: [0, 1]});
 }
 
 /** The exit code of timeout(1). */
@@ -125,13 +125,13 @@ export const slurmMountsCommand: ReadCommand = defineCommand('slurm-mounts', ['c
  */
 export function slurmHeartbeatCommand(stateSaveLocation: string): ReadCommand {
   const argv = ['od', '-An', '-v', '-tx1', '-N16', `${stateSaveLocation}/heartbeat`] as const;
-  return defineCommand('slurm-heartbeat', argv, {privileged: true, answers: [0, 1], timeoutMs: 3500});
+  return defineCommand('slurm-heartbeat', argv, {privileged: true, acceptedExitCodes: [0, 1], timeoutMs: 3500});
 }
 
 /** slurmctld writes this file once and never replaces it, so unlike the heartbeat it is never missing for a moment. */
 export function slurmClusterNameFileCommand(stateSaveLocation: string): ReadCommand {
   return defineCommand('slurm-state-mark', ['ls', `${stateSaveLocation}/clustername`], {
-    answers: [0, 2],
+    acceptedExitCodes: [0, 2],
     timeoutMs: 2000,
   });
 }
@@ -140,7 +140,7 @@ export function slurmClusterNameFileCommand(stateSaveLocation: string): ReadComm
 export const slurmLeaseCommand: ReadCommand = defineCommand(
   'slurm-lease',
   ['grep', '-Hs', '', '/proc/uptime', leasePaths.supervisorStatus, leasePaths.storeStatus],
-  {answers: [0, 2]},
+  {acceptedExitCodes: [0, 2]},
 );
 
 export const slurmClockCommand: ReadCommand = defineCommand('slurm-clock', ['date', '+%s.%N']);
@@ -181,7 +181,7 @@ export function slurmLoadCommand(slurm: SlurmLocation): ReadCommand {
 /** Exit code 1 means that slurmdbd does not respond. */
 export function slurmAccountingCommand(slurm: SlurmLocation): ReadCommand {
   const argv = [slurmProgram(slurm, 'sacctmgr'), '-n', '-P', 'show', 'cluster', 'format=Cluster,ControlHost'] as const;
-  return defineCommand('slurm-accounting', argv, {answers: [0, 1], timeoutMs: 3500});
+  return defineCommand('slurm-accounting', argv, {acceptedExitCodes: [0, 1], timeoutMs: 3500});
 }
 
 /**

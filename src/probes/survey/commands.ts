@@ -42,7 +42,7 @@ export function surveyFilesCommand(): ReadCommand {
     '/sys/fs/cgroup/cgroup.controllers',
     '/etc/os-release',
   ];
-  return defineCommand('survey-files', ['grep', '-Hs', '', ...files], {answers: [0, 1, 2]});
+  return defineCommand('survey-files', ['grep', '-Hs', '', ...files], {acceptedExitCodes: [0, 1, 2]});
 }
 
 export function surveyMachineCommand(): ReadCommand {
@@ -55,7 +55,7 @@ export function surveyDiskCommand(): ReadCommand {
 
 /** Exit code 1 means no virtualisation; the command then prints `none`. */
 export function surveyVirtualisationCommand(): ReadCommand {
-  return defineCommand('survey-virtualisation', ['systemd-detect-virt'], {answers: [0, 1]});
+  return defineCommand('survey-virtualisation', ['systemd-detect-virt'], {acceptedExitCodes: [0, 1]});
 }
 
 export function surveyPackagesCommand(): ReadCommand {
@@ -63,7 +63,7 @@ export function surveyPackagesCommand(): ReadCommand {
   return defineCommand(
     'survey-packages',
     ['dpkg-query', '-W', '-f', format, ...new Set([...knownPackages, ...packageGroups.flat()])],
-    {answers: [0, 1]},
+    {acceptedExitCodes: [0, 1]},
   );
 }
 
@@ -83,22 +83,22 @@ export function surveyOfferedCommand(): ReadCommand {
 export function surveyWritableCommand(): ReadCommand {
   const directories = ['/usr/local', '/usr/local/lib', '/usr/local/lib/hpcha'];
   const argv = ['find', ...directories, '-maxdepth', '0', '-perm', '/022', '-printf', '%p\\n'] as const;
-  return defineCommand('survey-writable', argv, {answers: [0, 1]});
+  return defineCommand('survey-writable', argv, {acceptedExitCodes: [0, 1]});
 }
 
 /** Reads the accounts whose ids must match on all hosts. Exit code 2 means that one does not exist. */
 export function surveyAccountsCommand(): ReadCommand {
-  return defineCommand('survey-accounts', ['getent', 'passwd', 'slurm', 'munge'], {answers: [0, 2]});
+  return defineCommand('survey-accounts', ['getent', 'passwd', 'slurm', 'munge'], {acceptedExitCodes: [0, 2]});
 }
 
 export function surveyGroupsCommand(): ReadCommand {
-  return defineCommand('survey-groups', ['getent', 'group', 'slurm', 'munge'], {answers: [0, 2]});
+  return defineCommand('survey-groups', ['getent', 'group', 'slurm', 'munge'], {acceptedExitCodes: [0, 2]});
 }
 
 /** Reads systemd-networkd's record of each interface, by index. Exit codes 1 and 2 mean that it manages none. */
 export function surveyLinksCommand(): ReadCommand {
   const argv = ['grep', '-rHs', '^NETWORK_FILE=', '/run/systemd/netif/links'] as const;
-  return defineCommand('survey-links', argv, {answers: [0, 1, 2]});
+  return defineCommand('survey-links', argv, {acceptedExitCodes: [0, 1, 2]});
 }
 
 export function surveyAddressesCommand(): ReadCommand {
@@ -110,32 +110,35 @@ export function surveyVolumesCommand(): ReadCommand {
   const keys = '^(type|replica_count|arbiter_count|brick-[0-9]+|hostname1|uuid)=';
   const directories = ['/var/lib/glusterd/vols', '/var/lib/glusterd/peers'];
   const argv = ['grep', '-rHsE', '--include=info', '--include=*-*-*-*-*', keys, ...directories] as const;
-  return defineCommand('survey-volumes', argv, {privileged: true, answers: [0, 1, 2]});
+  return defineCommand('survey-volumes', argv, {privileged: true, acceptedExitCodes: [0, 1, 2]});
 }
 
 /** Lists the brick path. A `.glusterfs` entry means that a volume has used it. */
 export function surveyBrickCommand(config: ClusterConfig): ReadCommand {
   const argv = ['find', '-H', config.storage.gluster.brick_path, '-maxdepth', '1', '-printf', '%y %p\\n'] as const;
-  return defineCommand('survey-brick', argv, {privileged: true, answers: [0, 1]});
+  return defineCommand('survey-brick', argv, {privileged: true, acceptedExitCodes: [0, 1]});
 }
 
 /** Reads the volume id attribute of the brick. Without getfattr, `.glusterfs` and glusterd's files are used instead. */
 export function surveyBrickMarkCommand(config: ClusterConfig): ReadCommand {
   const brick = config.storage.gluster.brick_path;
   const argv = ['getfattr', '--absolute-names', '-n', 'trusted.glusterfs.volume-id', '-e', 'hex', brick] as const;
-  return defineCommand('survey-brick-mark', argv, {privileged: true, answers: [0, 1]});
+  return defineCommand('survey-brick-mark', argv, {privileged: true, acceptedExitCodes: [0, 1]});
 }
 
 /** Reads only the digest. The key itself never leaves the host. */
 export function surveyMungeKeyCommand(): ReadCommand {
-  return defineCommand('survey-munge-key', ['sha256sum', '/etc/munge/munge.key'], {privileged: true, answers: [0, 1]});
+  return defineCommand('survey-munge-key', ['sha256sum', '/etc/munge/munge.key'], {
+    privileged: true,
+    acceptedExitCodes: [0, 1],
+  });
 }
 
 /** Touches a shared mount, so it runs separately. For a busy controller it may use most of the survey's timeout. */
 export function surveySlurmStateCommand(config: ClusterConfig): ReadCommand {
   const files = [`${slurmStateDirectory(config)}/clustername`, '/var/spool/slurmctld/clustername'];
   const argv = ['grep', '-Hs', '', ...files] as const;
-  return defineCommand('survey-slurm-state', argv, {privileged: true, answers: [0, 1, 2], timeoutMs: 8_000});
+  return defineCommand('survey-slurm-state', argv, {privileged: true, acceptedExitCodes: [0, 1, 2], timeoutMs: 8_000});
 }
 
 export function surveySlurmPrefixCommand(prefix: string): ReadCommand {
@@ -156,12 +159,12 @@ export function surveyRedisFilesCommand(): ReadCommand {
     '-printf',
     '%p\\n',
   ] as const;
-  return defineCommand('survey-redis-files', argv, {privileged: true, answers: [0, 1]});
+  return defineCommand('survey-redis-files', argv, {privileged: true, acceptedExitCodes: [0, 1]});
 }
 
 export function surveyRedisConfigCommand(): ReadCommand {
   const argv = ['grep', '-rHsE', '^[[:space:]]*cluster-enabled[[:space:]]', '/etc/redis'] as const;
-  return defineCommand('survey-redis-config', argv, {privileged: true, answers: [0, 1, 2]});
+  return defineCommand('survey-redis-config', argv, {privileged: true, acceptedExitCodes: [0, 1, 2]});
 }
 
 /** Reads the addresses that Redis and our Galera settings use. The pattern matches no line that holds a secret. */
@@ -174,7 +177,7 @@ export const surveyReplicationCommand: ReadCommand = defineCommand(
     '/etc/redis',
     serverSettingsFile,
   ],
-  {privileged: true, answers: [0, 1, 2]},
+  {privileged: true, acceptedExitCodes: [0, 1, 2]},
 );
 
 export function surveyTablesCommand(): ReadCommand {
@@ -186,14 +189,14 @@ export const surveyUfwCommand: ReadCommand = defineCommand(
   'survey-ufw',
   ['grep', '-sE', '^ENABLED="?yes', '/etc/ufw/ufw.conf'],
   {
-    answers: [0, 1, 2],
+    acceptedExitCodes: [0, 1, 2],
   },
 );
 
 export const surveyFirewalldCommand: ReadCommand = defineCommand(
   'survey-firewalld',
   ['systemctl', 'is-active', 'firewalld.service'],
-  {answers: [0, 3, 4]},
+  {acceptedExitCodes: [0, 3, 4]},
 );
 
 export const grafanaUnit = 'grafana-server.service';
@@ -211,12 +214,12 @@ export function surveyGrafanaCommand(): ReadCommand {
 }
 
 export function surveyGrafanaDropInCommand(): ReadCommand {
-  return defineCommand('survey-grafana-ours', ['grep', '-Hs', '', grafanaDropIn], {answers: [0, 1, 2]});
+  return defineCommand('survey-grafana-ours', ['grep', '-Hs', '', grafanaDropIn], {acceptedExitCodes: [0, 1, 2]});
 }
 
 /** Exit code 1 means disabled, and 4 means no such unit (systemctl(1)). */
 export function surveyGrafanaUnitCommand(): ReadCommand {
-  return defineCommand('survey-grafana-unit', ['systemctl', 'is-enabled', grafanaUnit], {answers: [0, 1, 4]});
+  return defineCommand('survey-grafana-unit', ['systemctl', 'is-enabled', grafanaUnit], {acceptedExitCodes: [0, 1, 4]});
 }
 
 /** All survey commands except the one that touches the mount. */

@@ -51,7 +51,7 @@ export function siteFilesCommand({slurm}: ClusterConfig): ReadCommand {
       '-maxdepth',
       '1',
     ],
-    {privileged: true, answers: [0, 1, 2]},
+    {privileged: true, acceptedExitCodes: [0, 1, 2]},
   );
 }
 
@@ -59,14 +59,15 @@ export function siteFilesCommand({slurm}: ClusterConfig): ReadCommand {
 function addedLinesCommand(path: string): ReadCommand {
   return defineCommand('survey-added-lines', ['grep', '-avxFf', `${lastWrittenDirectory}/${basename(path)}`, path], {
     privileged: true,
-    answers: [0, 1, 2],
+    acceptedExitCodes: [0, 1, 2],
   });
 }
 
 /** Rejects if a file cannot be read, because a plan would otherwise overwrite content that was never inspected. */
 export async function readSite(reader: HostReader, config: ClusterConfig, signal: AbortSignal): Promise<SiteFacts> {
   const runAsRoot = async (name: string, ...argv: Argv): Promise<string> =>
-    (await reader.read(defineCommand(`survey-${name}`, argv, {privileged: true, answers: [0, 1, 2]}), signal)).stdout;
+    (await reader.read(defineCommand(`survey-${name}`, argv, {privileged: true, acceptedExitCodes: [0, 1, 2]}), signal))
+      .stdout;
   const files = editableFiles(config.slurm.prefix);
   const names = userNames(config);
   const existingPaths = (await reader.read(siteFilesCommand(config), signal)).stdout.split('\n');

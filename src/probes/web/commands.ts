@@ -63,23 +63,25 @@ export const webHealthCommand: ReadCommand = defineCommand(
   'web-health',
   webHealthArgv(webServices.map(({port}) => port)),
   // The port guard admits root, but not a read-only account.
-  {answers: curlResultCodes, privileged: true},
+  {acceptedExitCodes: curlResultCodes, privileged: true},
 );
 
-export const webFrontCommand: ReadCommand = defineCommand('web-front', webFrontArgv, {answers: curlResultCodes});
+export const webFrontCommand: ReadCommand = defineCommand('web-front', webFrontArgv, {
+  acceptedExitCodes: curlResultCodes,
+});
 
 /** Reads the public certificate, never its key. Exit code 1 means that there is none. */
 export const webCertificateCommand: ReadCommand = defineCommand(
   'web-certificate',
   ['cat', '/etc/hpcha/web/tls/server.crt'],
   {
-    answers: [0, 1],
+    acceptedExitCodes: [0, 1],
   },
 );
 
 /** Reads the certificate of the cluster's CA that users download. */
 export const webAuthorityCommand: ReadCommand = defineCommand('web-authority', ['cat', '/etc/hpcha/web/tls/ca.crt'], {
-  answers: [0, 1],
+  acceptedExitCodes: [0, 1],
 });
 
 export const webCommands: readonly ReadCommand[] = [

@@ -87,7 +87,7 @@ describe('as root', () => {
     look(['ip', '-j', 'addr']),
     look(['df', '-P', '/data']),
     look(['systemctl', 'show', '-p', 'ActiveState,SubState,MainPID', 'ssh', 'mariadb', 'redis-server']),
-    look(['stat', '-c', '%s %Y', '/var/lib/mysql/grastate.dat'], {answers: [0, 1]}),
+    look(['stat', '-c', '%s %Y', '/var/lib/mysql/grastate.dat'], {acceptedExitCodes: [0, 1]}),
     look(['uname', '-r']),
     look(['hostname']),
     look(['cat', '/etc/machine-id'], {privileged: false}),

@@ -24,7 +24,7 @@ import {SaveWatch, saveWatchMs} from './save-watch.ts';
 import {decideServing, type ServeDecision} from './serve-decision.ts';
 import type {Slurmctld} from './slurmctld.ts';
 import type {StateSaver} from './state-saver.ts';
-import type {TermContext} from './term.ts';
+import type {TermContext} from './term-context.ts';
 
 export type GuardContext = TermContext & {
   readonly daemon: Slurmctld;

@@ -1,10 +1,10 @@
 // The slurmctld process, and the commands that the supervisor sends to it.
 
-import {settingIn} from '../../../base/core/slurm/settings.ts';
 import {parseRecords} from '../../../base/core/slurm/rows.ts';
+import {settingIn} from '../../../base/core/slurm/settings.ts';
 import type {SupervisorSettings} from '../../../base/core/slurm-lease.ts';
 import {HookChannel} from '../hook/hook-channel.ts';
-import {hookEnvironment} from '../hook/start-hook.ts';
+import {hookEnvironment} from '../hook/hook-environment.ts';
 import type {DaemonExit, System} from '../system/system.ts';
 import {daemonConfPath} from './daemon-conf.ts';
 import type {SlurmAccount} from './network-gate.ts';

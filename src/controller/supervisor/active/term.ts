@@ -1,20 +1,16 @@
 // One term: from taking the lease, through starting and guarding slurmctld, to its final save.
 
-import type {SupervisorProblem, SupervisorStatus} from '../../../base/core/facts/slurm-lease.ts';
+import type {SupervisorProblem} from '../../../base/core/facts/slurm-lease.ts';
 import {leasePaths, type SupervisorSettings} from '../../../base/core/slurm-lease.ts';
-import type {ClusterAccess} from '../cluster-access.ts';
-import type {DiskWatch} from '../disk-watch.ts';
 import {unlessMissing} from '../files.ts';
 import {installHook, proveHook} from '../hook/start-hook.ts';
 import type {Put} from '../lease/etcd.ts';
-import type {HeldLease} from '../lease/held-lease.ts';
 import {lostJobsPut} from '../lease/records.ts';
 import {errorText, pause, repeatUntil, timeoutSignal} from '../runtime.ts';
 import {DamagedStateError} from '../state/damage.ts';
 import {generationName} from '../state/generation.ts';
 import {jobIdRangeOf} from '../state/job-ids.ts';
 import {keepLostJobs} from '../state/lost-jobs.ts';
-import type {ReadyDirectory} from '../state/ready-directory.ts';
 import type {System} from '../system/system.ts';
 import {accountingCheckMs, createAccountingGuard} from './accounting-connection.ts';
 import {withClosedPartitions} from './closed-partitions.ts';
@@ -22,22 +18,10 @@ import {refreshDaemonConf, writeDaemonConf} from './daemon-conf.ts';
 import {serveUntilEnd} from './guard.ts';
 import {installGate, type NetworkGate} from './network-gate.ts';
 import {type PreparedState, prepareState, retireState} from './prepare-state.ts';
-import type {RegistrationWatch} from './registration.ts';
 import {digestSlurmConf, prepareRecovery} from './runtime-changes.ts';
 import {isAccountingUsable, readSlurmAccount, type Slurmctld, startSlurmctld} from './slurmctld.ts';
 import {StateSaver} from './state-saver.ts';
-
-export type TermContext = ClusterAccess & {
-  readonly lease: HeldLease;
-  /** Aborts when systemd stops the supervisor. */
-  readonly stop: AbortSignal;
-  readonly report: (status: SupervisorStatus) => void;
-  readonly registration: RegistrationWatch;
-  readonly diskFault: DiskWatch;
-  readonly ready: ReadyDirectory;
-  /** A slurmctld has served since this supervisor started. */
-  readonly isFailover: boolean;
-};
+import type {TermContext} from './term-context.ts';
 
 /** Loading a large state, or waiting for a slurmdbd that hangs, takes a while. */
 const startTimeoutMs = 300_000;

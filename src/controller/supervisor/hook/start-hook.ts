@@ -4,15 +4,12 @@ import {leasePaths, type SupervisorSettings} from '../../../base/core/slurm-leas
 import type {Slurmctld} from '../active/slurmctld.ts';
 import {errorText, pause, timeoutSignal} from '../runtime.ts';
 import type {System} from '../system/system.ts';
-import {passingMessages} from './passing-messages.ts';
 
 /** A save of a very large queue on a busy disk takes a while. */
 const proofTimeoutMs = 60_000;
 
 /** The hook has sent these reports before the reply to the request, so this is only the time to read them. */
 const reportTimeoutMs = 1000;
-
-export const hookEnvironment = {LD_PRELOAD: leasePaths.hook, HPCHA_HOOK_PASSES: passingMessages.join()} as const;
 
 /** Resolves to why slurmctld has to start without the hook, or to null. */
 export async function installHook(system: System, {slurmctld}: SupervisorSettings): Promise<string | null> {

@@ -1,11 +1,11 @@
 // The interface of a BMC, and its errors. A BMC is contacted directly from the host that runs this program.
 
+import {cleanText} from '../../../base/core/clean-text.ts';
 import {type ErrorCode, HpchaError} from '../../../base/core/error.ts';
 import type {MachineIdentity} from '../../../base/core/machine-identity.ts';
 import type {Text} from '../../../base/core/message.ts';
 import type {PowerState} from '../../../base/core/power.ts';
 import {t} from '../../../base/text/phrases.ts';
-import {cleanText} from '../output.ts';
 
 /** There is no power cycle, because BMCs refuse it for a host that is off, or report it as done too early. */
 export type Bmc = {

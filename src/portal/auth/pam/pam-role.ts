@@ -4,7 +4,7 @@ import {unixNamePattern} from '../../../base/core/unix-name.ts';
 import type {Role} from '../../../base/core/web/accounts.ts';
 import {errorFields} from '../../app/web-log.ts';
 import {WebRefusal} from '../../app/web-refusal.ts';
-import type {AuthDeps} from '../browser-session.ts';
+import type {AuthDeps} from '../auth-deps.ts';
 import {highestRole} from '../group-roles.ts';
 import {isPamUser, type User, userNameSchema} from '../user.ts';
 import type {PamRequest} from './helper-client.ts';

@@ -2,7 +2,7 @@
 
 import type {Role} from '../../../base/core/web/accounts.ts';
 import {WebRefusal} from '../../app/web-refusal.ts';
-import type {AuthDeps} from '../browser-session.ts';
+import type {AuthDeps} from '../auth-deps.ts';
 import {changeRole, succeeds} from '../provider-user.ts';
 import {isPamUser, pamSubject, type User} from '../user.ts';
 import {recordChange} from '../user-history.ts';

@@ -2,7 +2,7 @@
 
 import type {Secret} from '../../../base/core/secret.ts';
 import {WebRefusal} from '../../app/web-refusal.ts';
-import type {AuthDeps} from '../browser-session.ts';
+import type {AuthDeps} from '../auth-deps.ts';
 import type {User} from '../user.ts';
 import {decryptKey} from './encryption.ts';
 import {decideCode} from './factor.ts';

@@ -1,8 +1,8 @@
 // Reads the end of a job's output as the user.
 
+import {cleanText} from '../../../base/core/clean-text.ts';
 import {systemCode} from '../../../base/core/system-code.ts';
 import {incompleteSequenceLength, splitMotions, terminalText} from '../../../base/core/terminal-text.ts';
-import {cleanText} from '../../../engine/transport/output.ts';
 import {WebRefusal} from '../../app/web-refusal.ts';
 import {parsePath} from '../../files/path-rules.ts';
 import {queryOwnJob} from '../../jobs/query-jobs.ts';

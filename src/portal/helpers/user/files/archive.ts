@@ -1,8 +1,8 @@
 // Streams entries of a directory as a tar archive. tar stores a symbolic link as such, and never follows it.
 
 import {lstatSync} from 'node:fs';
+import {cleanText} from '../../../../base/core/clean-text.ts';
 import {runProcess} from '../../../../base/system/run-process.ts';
-import {cleanText} from '../../../../engine/transport/output.ts';
 import {WebRefusal} from '../../../app/web-refusal.ts';
 import {parsePath, pathOf} from '../../../files/path-rules.ts';
 import {inCleanEnvironment, type Program, startProgram} from './programs.ts';

@@ -1,8 +1,8 @@
 // Runs cp, tar, find and their like as the user, and turns their failures into refusals.
 
 import {lstatSync} from 'node:fs';
+import {cleanText} from '../../../../base/core/clean-text.ts';
 import {runProcess, streamProcess} from '../../../../base/system/run-process.ts';
-import {cleanText} from '../../../../engine/transport/output.ts';
 import {WebRefusal} from '../../../app/web-refusal.ts';
 
 export type Program = {
