@@ -8,7 +8,7 @@ import {unlessMissing} from './files.ts';
 import {nameSuccessor, readControlRecords, readLeaseRecords, readLostJobs} from './lease/records.ts';
 import {emptyState, readStateDirectory, replaceHead} from './replace-head.ts';
 import {runSupervisor} from './run-supervisor.ts';
-import {errorText, pause} from './runtime.ts';
+import {errorText} from './runtime.ts';
 import {type Generation, generationName} from './state/generation.ts';
 import {unpackGeneration} from './state/unpack.ts';
 import {runStore} from './store/run-store.ts';
@@ -56,7 +56,7 @@ async function switchOver({system, settings, etcd}: ClusterAccess, host: string)
     const deadline = system.now() + switchoverSeconds * 1000;
     while ((await readLeaseRecords(etcd)).holder?.host !== host) {
       if (system.now() > deadline) throw new Error(`${host} did not take the lease within ${switchoverSeconds} s`);
-      await pause(system, 200);
+      await system.sleep(200);
     }
   } finally {
     await withdraw();

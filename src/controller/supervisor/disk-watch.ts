@@ -3,7 +3,7 @@
 // Saves cannot show that. If the disk hangs or is read-only, slurmctld changes no file, so nothing needs to be saved,
 // and it still responds to pings.
 
-import {errorText, pause} from './runtime.ts';
+import {errorText} from './runtime.ts';
 import type {System} from './system/system.ts';
 
 export type DiskFault = {
@@ -37,7 +37,7 @@ export function watchDisk(system: System, directory: string, stop: AbortSignal):
       failingSince ??= system.now();
       error = await writeTestFile(system, directory).then(() => null, errorText);
       if (error === null) failingSince = null;
-      await pause(system, writeEveryMs, stop);
+      await system.sleep(writeEveryMs, stop);
     }
   }
   void writeUntilStopped();

@@ -6,7 +6,6 @@ import type {ClusterAccess} from './cluster-access.ts';
 import {unlessMissing} from './files.ts';
 import {HeldLease} from './lease/held-lease.ts';
 import {lostJobsPut, nameSuccessor} from './lease/records.ts';
-import {pause} from './runtime.ts';
 import {StateCapture} from './state/capture.ts';
 import {droppedJobs} from './state/dropped-jobs.ts';
 import {type Generation, generationFormat, newestFirst, packsOf} from './state/generation.ts';
@@ -69,7 +68,7 @@ async function awaitLease({system, settings, etcd}: ClusterAccess): Promise<Held
   while (system.now() < deadline) {
     const lease = await HeldLease.acquire(system, etcd, settings.host, leaseSeconds(settings.controllerTimeoutSeconds));
     if (lease !== null) return lease;
-    await pause(system, 300);
+    await system.sleep(300);
   }
   throw new Error(`the active controller did not release the lease within ${handoverSeconds} s`);
 }

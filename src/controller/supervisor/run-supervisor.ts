@@ -11,7 +11,7 @@ import {type ClusterAccess, openClusterAccess} from './cluster-access.ts';
 import {type DiskFault, watchDisk} from './disk-watch.ts';
 import {HeldLease} from './lease/held-lease.ts';
 import {readControlRecords, readLeaseRecords} from './lease/records.ts';
-import {createChangeLogger, errorText, pause, repeatUntil, terminationSignal} from './runtime.ts';
+import {createChangeLogger, errorText, repeatUntil, terminationSignal} from './runtime.ts';
 import {ReadyDirectory} from './state/ready-directory.ts';
 import type {System} from './system/system.ts';
 
@@ -89,7 +89,7 @@ export async function runSupervisor(system: System): Promise<number> {
       if (failure?.kind === 'quorum') failure = null;
       logChange(null);
       report({role: 'standby', problem: failure});
-      await pause(system, failure === null ? pollMs : retryAfterFailureMs, stop);
+      await system.sleep(failure === null ? pollMs : retryAfterFailureMs, stop);
       freeAt = system.now();
       continue;
     }
@@ -97,7 +97,7 @@ export async function runSupervisor(system: System): Promise<number> {
     if (system.now() - freeAt > 2 * retryAfterFailureMs) failure = null;
     logChange(attempt.problem === null ? 'standing by' : `cannot take the lease: ${attempt.problem.detail}`);
     report({role: 'standby', problem: attempt.problem ?? failure});
-    await pause(system, pollMs, stop);
+    await system.sleep(pollMs, stop);
   }
   return 0;
 }
@@ -120,7 +120,7 @@ async function isServing({system, settings}: ClusterAccess, host: string, timeou
 async function yieldToFormerHolder(access: ClusterAccess): Promise<void> {
   const {head} = await readControlRecords(access.etcd);
   if (head === null || head.isFinal || head.host === access.settings.host) return;
-  if (await isServing(access, head.host, formerHolderTimeoutMs)) await pause(access.system, retakeMs);
+  if (await isServing(access, head.host, formerHolderTimeoutMs)) await access.system.sleep(retakeMs);
 }
 
 /** The term cannot report a hung disk, because it hangs too. */

@@ -1,4 +1,4 @@
-// What the supervisor and the state store need from their process: settings, log lines, signals and pauses.
+// What the supervisor and the state store need from their process: settings, log lines, signals and loops.
 
 import {leasePaths, type SupervisorSettings} from '../../base/core/slurm-lease.ts';
 import type {Credentials, System} from './system/system.ts';
@@ -40,19 +40,6 @@ export function terminationSignal(system: System): AbortSignal {
   return controller.signal;
 }
 
-/** Resolves after the time, or as soon as the signal aborts. */
-export function pause(system: System, ms: number, signal?: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    const finish = (): void => {
-      cancel();
-      signal?.removeEventListener('abort', finish);
-      resolve();
-    };
-    const cancel = system.after(signal?.aborted ? 0 : ms, finish);
-    signal?.addEventListener('abort', finish);
-  });
-}
-
 export function timeoutSignal(system: System, ms: number): AbortSignal {
   const controller = new AbortController();
   system.after(ms, () => controller.abort());
@@ -74,7 +61,7 @@ export function repeatUntil(system: System, signal: AbortSignal): Repeat {
       const error = await work().then(() => null, errorText);
       logFailure(error && `cannot ${duty}: ${error}`);
       report?.(error);
-      await pause(system, everyMs, signal);
+      await system.sleep(everyMs, signal);
     }
   };
 }

@@ -1,6 +1,5 @@
 // What the routes of the sign-in service depend on.
 
-import {type UserHistory} from './user-history.ts';
 import type {WebContext} from '../app/web-app.ts';
 import type {AttemptStore} from './attempts.ts';
 import type {Pam} from './pam/helper-client.ts';
@@ -10,7 +9,7 @@ import type {SessionStore} from './session-store.ts';
 import type {RefreshTokens, SignToken} from './tokens.ts';
 import type {UnixAccounts} from './unix-accounts.ts';
 import type {UserStore} from './user.ts';
-import type {HistoryQuery, UserRecord} from './user-history.ts';
+import type {UserHistory} from './user-history.ts';
 
 /** The dependencies of Auth's routes: stores, token functions and the hash queue. */
 export type AuthDeps = {
@@ -28,4 +27,3 @@ export type AuthDeps = {
   /** A dummy password hash. An unknown name is checked against it, so that it takes as long as a known one. */
   readonly nobody: string;
 };
-

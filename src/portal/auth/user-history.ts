@@ -1,8 +1,8 @@
 // The audit log of portal users: who changed which user, and how. It is kept in auth_db, so all controllers share it.
 
-import {type WebContext} from '../app/web-app.ts';
 import type {RowDataPacket} from 'mysql2/promise';
 import * as z from 'zod';
+import type {WebContext} from '../app/web-app.ts';
 import {errorFields} from '../app/web-log.ts';
 import {type GaleraPool, withTables} from './database.ts';
 

@@ -56,6 +56,16 @@ export class ProgramRun {
       wallClock: () => host.wallClock(),
       uptime: () => host.now() / 1000,
       after: (ms, action) => process.after(ms, action),
+      sleep: (ms, signal) =>
+        new Promise((resolve) => {
+          const finish = () => {
+            cancel();
+            signal?.removeEventListener('abort', finish);
+            resolve(undefined);
+          };
+          const cancel = process.after(signal?.aborted ? 0 : ms, finish);
+          signal?.addEventListener('abort', finish);
+        }),
       randomId: () => {
         lastId = world.observer.newId(host);
         return lastId;

@@ -5,7 +5,7 @@ import type {SupervisorProblem} from '../../../base/core/facts/slurm-lease.ts';
 import {slurmGlobals, slurmValue} from '../../../base/core/slurm-conf.ts';
 import {leasePaths} from '../../../base/core/slurm-lease.ts';
 import {nameSuccessor, readLeaseRecords} from '../lease/records.ts';
-import {errorText, pause, repeatUntil} from '../runtime.ts';
+import {errorText, repeatUntil} from '../runtime.ts';
 import {unreachableFromHere} from '../slurmd-reach.ts';
 import type {System} from '../system/system.ts';
 import {accountingCheckMs, createAccountingGuard, hasQueuedRecords} from './accounting-connection.ts';
@@ -184,7 +184,7 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
         system.log(kind === 'pause' ? `slurmctld is paused: ${problem.detail}` : 'slurmctld continues');
       isPaused = shouldPause;
       report({role: isPaused ? 'paused' : 'active', problem, ...(!hasHook && {hookFault})});
-      await pause(system, 100, lease.ended);
+      await system.sleep(100, lease.ended);
     }
   }
 
@@ -199,7 +199,7 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
     if (problem === null) void repeat('keep the gate open', gateRefreshMs, () => gate.openDuring(lease));
     else await gate.close();
     if (problem === null)
-      await Promise.race([Promise.allSettled([recordPartitions()]), pause(system, 2000, ended.signal)]);
+      await Promise.race([Promise.allSettled([recordPartitions()]), system.sleep(2000, ended.signal)]);
     const isFinal = await daemon.stop(stopPatienceMs[manner]);
     ended.abort();
     await saving;

@@ -8,7 +8,6 @@
 import {slurmLines, slurmValue} from '../../../base/core/slurm-conf.ts';
 import {leasePaths} from '../../../base/core/slurm-lease.ts';
 import type {HookChannel} from '../hook/hook-channel.ts';
-import {pause} from '../runtime.ts';
 import type {System} from '../system/system.ts';
 
 const minCyclePings = 20;
@@ -22,11 +21,11 @@ const pingEveryMs = 1500;
 export async function sweepNodes(system: System, hook: HookChannel, conf: string, ended: AbortSignal): Promise<void> {
   const settings = slurmLines(conf).flat();
   const graceSeconds = (Number(slurmValue(settings, 'BatchStartTimeout')) || 10) + 11;
-  await pause(system, graceSeconds * 1000, ended);
+  await system.sleep(graceSeconds * 1000, ended);
   const nodes = (await system.files.readFile(leasePaths.nodeAddresses, 'utf8')).split('\n').length;
   const nodesPerPing = Math.min(Number(slurmValue(settings, 'TreeWidth')) || defaultTreeWidth, defaultTreeWidth);
   for (let left = Math.max(minCyclePings, nodes / nodesPerPing) + 1; left > 0 && !ended.aborted; left--) {
     hook.pingNodes();
-    await pause(system, pingEveryMs, ended);
+    await system.sleep(pingEveryMs, ended);
   }
 }

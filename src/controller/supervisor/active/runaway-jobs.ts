@@ -5,7 +5,6 @@
 
 import {splitRows} from '../../../base/core/slurm/rows.ts';
 import type {SupervisorSettings} from '../../../base/core/slurm-lease.ts';
-import {pause} from '../runtime.ts';
 import type {System} from '../system/system.ts';
 
 /** The second check finds the jobs that had just finished, which slurmctld remembers for five minutes. */
@@ -45,8 +44,8 @@ export async function closeRunawayJobsTwice(
   ended: AbortSignal,
 ): Promise<void> {
   for (const waitMs of waitsMs) {
-    await pause(system, waitMs, ended);
+    await system.sleep(waitMs, ended);
     while (!ended.aborted && !(isAccountingCurrent() && (await closeRunawayJobs(system, settings))))
-      await pause(system, retryMs, ended);
+      await system.sleep(retryMs, ended);
   }
 }

@@ -1,7 +1,6 @@
 // One round of saving: commits what slurmctld has written, and then releases the messages that waited for it.
 
 import type {HookChannel} from '../hook/hook-channel.ts';
-import {pause} from '../runtime.ts';
 import type {System} from '../system/system.ts';
 import type {StateSaver} from './state-saver.ts';
 
@@ -11,11 +10,11 @@ const pollMs = 200;
 export async function saveAndRelease(system: System, hook: HookChannel, saver: StateSaver): Promise<void> {
   const ticket = await hook.awaitSavedTicket(pollMs);
   const isCommitted = await saver.save({thorough: ticket !== null}).catch(async (thrown: unknown) => {
-    await pause(system, pollMs);
+    await system.sleep(pollMs);
     throw thrown;
   });
   if (ticket === null || !isCommitted) return;
   // If no message waits, the next save need not follow immediately.
-  if (!saver.holdsMessages) await pause(system, pollMs);
+  if (!saver.holdsMessages) await system.sleep(pollMs);
   hook.release(ticket);
 }

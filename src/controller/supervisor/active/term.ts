@@ -6,7 +6,7 @@ import {unlessMissing} from '../files.ts';
 import {installHook, proveHook} from '../hook/start-hook.ts';
 import type {Put} from '../lease/etcd.ts';
 import {lostJobsPut} from '../lease/records.ts';
-import {errorText, pause, repeatUntil, timeoutSignal} from '../runtime.ts';
+import {errorText, repeatUntil, timeoutSignal} from '../runtime.ts';
 import {DamagedStateError} from '../state/damage.ts';
 import {generationName} from '../state/generation.ts';
 import {jobIdRangeOf} from '../state/job-ids.ts';
@@ -142,7 +142,7 @@ async function confirmLoadedState(
 ): Promise<void> {
   const interrupted = AbortSignal.any([stop, lease.ended, daemon.exited, timeoutSignal(system, startTimeoutMs)]);
   while (!(await daemon.isListening())) {
-    await pause(system, 50, interrupted);
+    await system.sleep(50, interrupted);
     if (interrupted.aborted) break;
   }
   let lastError = 'slurmctld does not listen';
@@ -153,7 +153,7 @@ async function confirmLoadedState(
       throw new Error(`slurmctld did not load job_state: its next job ID is ${result.value}, not ${expected}`);
     }
     lastError = errorText(result.reason);
-    await pause(system, 200, interrupted);
+    await system.sleep(200, interrupted);
   }
   throw new Error(daemon.exited.aborted ? daemon.exitReason() : `the start did not finish: ${lastError}`);
 }

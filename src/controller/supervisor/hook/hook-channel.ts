@@ -3,7 +3,6 @@
 // The hook gives each reply and launch a ticket, and reports the highest ticket that a save of slurmctld covers.
 // Invariant: a ticket is released only after a majority has a state that was captured after that report.
 
-import {pause} from '../runtime.ts';
 import type {System} from '../system/system.ts';
 
 /** slurmctld does not repeat a save that failed. */
@@ -44,7 +43,7 @@ export class HookChannel {
   async awaitReport(event: 'ready' | 'waiting' | 'saved' | 'holding', ms: number, stop: AbortSignal): Promise<boolean> {
     for (let waitedMs = 0; waitedMs < ms && !this.#events.has(event) && !stop.aborted; waitedMs += waitStepMs) {
       this.#repeatRequest();
-      await pause(this.#system, waitStepMs, this.#nextReport.signal);
+      await this.#system.sleep(waitStepMs, this.#nextReport.signal);
     }
     return this.#events.has(event);
   }
@@ -54,7 +53,7 @@ export class HookChannel {
     this.#repeatRequest();
     const deadline = this.#system.now() + ms;
     while (this.#saved <= this.#released && this.#system.now() < deadline)
-      await pause(this.#system, deadline - this.#system.now(), this.#nextReport.signal);
+      await this.#system.sleep(deadline - this.#system.now(), this.#nextReport.signal);
     return this.#saved > this.#released ? this.#saved : null;
   }
 

@@ -2,7 +2,7 @@
 
 import {leasePaths, type SupervisorSettings} from '../../../base/core/slurm-lease.ts';
 import type {Slurmctld} from '../active/slurmctld.ts';
-import {errorText, pause, timeoutSignal} from '../runtime.ts';
+import {errorText, timeoutSignal} from '../runtime.ts';
 import type {System} from '../system/system.ts';
 
 /** A save of a very large queue on a busy disk takes a while. */
@@ -38,7 +38,7 @@ export async function proveHook(
   while (!givenUp.aborted) {
     const [request] = await Promise.allSettled([daemon.requestSave()]);
     if (request.status === 'fulfilled') break;
-    await pause(system, 200, givenUp);
+    await system.sleep(200, givenUp);
   }
   if (!(await hook.awaitReport('ready', reportTimeoutMs, interrupted)))
     return 'the hook does not recognize the save thread of this Slurm version';

@@ -4,7 +4,7 @@
 // replaced holder therefore cannot save anything, however long it was frozen and whatever its clock says. The timers
 // here decide only how soon it stops.
 
-import {errorText, pause} from '../runtime.ts';
+import {errorText} from '../runtime.ts';
 import type {Generation} from '../state/generation.ts';
 import type {System} from '../system/system.ts';
 import type {Etcd, Put} from './etcd.ts';
@@ -118,7 +118,7 @@ export class HeldLease {
         return;
       }
       void this.#renew();
-      await pause(this.#system, renewEveryMs, this.ended);
+      await this.#system.sleep(renewEveryMs, this.ended);
     }
   }
 

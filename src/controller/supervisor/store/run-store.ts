@@ -6,7 +6,7 @@ import {leasePaths, leasePorts} from '../../../base/core/slurm-lease.ts';
 import {type ClusterAccess, openClusterAccess} from '../cluster-access.ts';
 import type {Etcd} from '../lease/etcd.ts';
 import {readControlRecords, readLeaseRecords, readLostJobs} from '../lease/records.ts';
-import {pause, repeatUntil, terminationSignal} from '../runtime.ts';
+import {repeatUntil, terminationSignal} from '../runtime.ts';
 import {type Generation, summaryOf} from '../state/generation.ts';
 import type {System} from '../system/system.ts';
 import {keepSpace} from './disk-space.ts';
@@ -98,7 +98,7 @@ async function awaitFinalSave({system, etcd}: ClusterAccess): Promise<void> {
   const {stdout} = await system.run('systemctl', ['is-system-running'], {reject: false, timeout: 2000});
   if (stdout !== 'stopping') return;
   const deadline = system.now() + shutdownGraceMs;
-  while (system.now() < deadline && (await isLeaseHeld(etcd))) await pause(system, 200);
+  while (system.now() < deadline && (await isLeaseHeld(etcd))) await system.sleep(200);
 }
 
 /** Without a majority nothing can be saved, so there is nothing to wait for either. */

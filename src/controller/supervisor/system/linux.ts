@@ -10,6 +10,7 @@ import {dirname} from 'node:path';
 import {createInterface} from 'node:readline';
 import {keepHeapSmall} from '../../../base/system/keep-heap-small.ts';
 import {runProcess} from '../../../base/system/run-process.ts';
+import {sleep} from '../../../base/system/sleep.ts';
 import {writeDurably} from '../../../base/system/write-durably.ts';
 import {createChangeLogger, errorText} from '../runtime.ts';
 import {compress, decompress} from './compression.ts';
@@ -27,6 +28,7 @@ export const linux: System = {
     const timer = setTimeout(action, ms);
     return () => clearTimeout(timer);
   },
+  sleep,
   randomId: () => randomUUID(),
   files: {mkdir, readdir, readFile, rename, rm, stat, statfs, writeFile, writeDurably},
   compress,

@@ -75,6 +75,8 @@ export type System = {
   uptime(): number;
   /** Returns a function that cancels the timer. */
   after(ms: number, action: () => void): () => void;
+  /** Resolves after the time, or as soon as the signal aborts. */
+  sleep(ms: number, signal?: AbortSignal): Promise<unknown>;
   randomId(): string;
 
   readonly files: Files;
