@@ -11,6 +11,7 @@ import {shellProgram, waitOnly} from './command-operations.ts';
 import {hostnames} from './hostnames.ts';
 import {type HostStep, inSequence, type PlanFragment, stageFragment} from './plan-fragment.ts';
 import {surveyOf} from './platform.ts';
+import {step as newStep} from './step.ts';
 import {trialSteps} from './trial-steps.ts';
 
 const preflightStages = ['archive-host-key', 'preflight'];
@@ -57,7 +58,7 @@ export function ignoringJobsOn(nodes: string, {stages, steps}: PlanFragment): Pl
   const adapted = steps.map((step): Step => {
     const {operation} = step;
     if (!runs(step, 'slurm/keeps-jobs') || operation.kind !== 'verify' || operation.act.via !== 'exec') return step;
-    return {...step, operation: {...operation, act: {...operation.act, argv: [...operation.act.argv, nodes]}}};
+    return newStep({...step, operation: {...operation, act: {...operation.act, argv: [...operation.act.argv, nodes]}}});
   });
   return {stages, steps: adapted};
 }
