@@ -480,6 +480,8 @@ describe('the layout', () => {
       /\n( +)(for|while) \((?:(?!\n {0,2}\})[\s\S])*?\n\1 +(if .*)?await (\w+\.)*sleep\(/,
       [
         'system/retry.ts',
+        // Its loops wait on the simulator's time, and end with the lease or the term.
+        'supervisor/',
         // These do their work at intervals, whatever its result.
         'bricks/run-brick-helpers.ts',
         'monitor/follow-galera.ts',

@@ -27,7 +27,7 @@ it('every host stamps its connections before any controller requires the stamp, 
   const places = (name) => written(plan, name).map(({stage, on}) => `${stage} ${on}`);
   expect(places('stamp')).toEqual(['server1', 'server2', 'server3', 'node001'].map((host) => `prepare ${host}`));
   expect(places('guard')).toEqual(['server1', 'server2', 'server3'].map((host) => `port-guard ${host}`));
-  expect(plan.stages.slice(0, 2).map(({id}) => id)).toEqual(['prepare', 'port-guard']);
+  expect(plan.stages.slice(0, 3).map(({id}) => id)).toEqual(['preflight', 'prepare', 'port-guard']);
 });
 
 it("a compute node stamps only root's connections to Gluster", () => {

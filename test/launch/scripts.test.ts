@@ -9,7 +9,9 @@ import {scriptFor, scripts} from '../../src/terminal/launch/scripts.ts';
 
 it.each(webServices)('starts $name from a script that contains it', ({name}) => {
   const loaders = name in pageServices ? 'pageServices' : `{${name}:`;
-  expect(readFileSync(scriptFor(['serve', name]).entry, 'utf8')).toContain(`runService(${loaders}`);
+  expect(readFileSync(scriptFor(['serve', name]).entry, 'utf8').replaceAll(/\s/g, '')).toContain(
+    `runService(${loaders}`,
+  );
 });
 
 it('starts the helper that probes from its own script', () => {

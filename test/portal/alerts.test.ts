@@ -63,10 +63,10 @@ it.each([
 });
 
 it.each([
-  ['10.0.0.101:0,10.0.0.102:0', ['gone']],
+  ['10.0.0.101:0,10.0.0.102:0', ['down']],
   ['10.0.0.101:0,,10.0.0.102:0', []],
 ])('takes the members %s for these votes on the witness: %j', (wsrep_incoming_addresses, votes) => {
   const config = configOf(3, {}, [{}, {}, {mariadb: false}]);
   const snapshot = withReadings(bareSnapshot(config), 'mariadb', {server1: seen(running({wsrep_incoming_addresses}))});
-  expect(galeraVotes({snapshot, config}, 'server3').map(({says}) => says)).toEqual(votes);
+  expect(galeraVotes({snapshot, config}, 'server3').map(({state}) => state)).toEqual(votes);
 });

@@ -1,7 +1,6 @@
 // Which slurm.conf settings a site may set under `options`, and which ones hpcha-tui manages.
 
 import {sameKey, slurmGlobals, slurmValue} from '../../base/core/slurm-conf.ts';
-import type {ClusterConfig} from './schema.ts';
 
 /** Settings that high availability or the systemd units depend on. */
 const managedSettings = [
@@ -49,7 +48,9 @@ export function isAccountingOption(key: string): boolean {
 export const timeSettings = /^(DefaultTime|MaxTime|PreemptExemptTime|PriorityDecayHalfLife|PriorityMaxAge)$/i;
 export const memorySettings = /^(Def|Max)MemPer(CPU|GPU|Node)$/i;
 
-export function selectsWholeNodes({options = {}, lines = []}: ClusterConfig['slurm']): boolean {
+type SiteSettings = {readonly options?: object | undefined; readonly lines?: readonly string[] | undefined};
+
+export function selectsWholeNodes({options = {}, lines = []}: SiteSettings): boolean {
   const given = Object.entries(options).map(([key, value]) => [key, String(value)] as const);
   return /linear/i.test(slurmValue([...given, ...slurmGlobals(lines.join('\n'))], 'SelectType') ?? '');
 }
