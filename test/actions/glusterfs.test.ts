@@ -161,6 +161,7 @@ network.ping-timeout: 3
 cluster.favorite-child-policy: none
 cluster.choose-local: off
 performance.force-readdirp: off
+performance.quick-read-cache-timeout: 0
 features.cache-invalidation: on
 features.cache-invalidation-timeout: 600
 performance.cache-invalidation: on

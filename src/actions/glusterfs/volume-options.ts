@@ -30,6 +30,10 @@ export function volumeOptions(config: ClusterConfig): readonly (readonly [string
     ['cluster.choose-local', 'off'],
     // This keeps the sizes in a listing out of the client's cache. The mount option use-readdirp=no has the reason.
     ['performance.force-readdirp', 'off'],
+    // A lookup returns a small file's content from one brick, and the bricks' accusations from other moments. While a
+    // heal finishes, that can be the old replica. With this, reads never use that content. Turning quick-read off would
+    // change the clients' graph, which breaks open files.
+    ['performance.quick-read-cache-timeout', '0'],
     // A client remembers which bricks have a good copy of an open file. If another client cannot reach a brick, its
     // writes would stay invisible. With these options the bricks notify the readers.
     ['features.cache-invalidation', 'on'],
