@@ -10,7 +10,6 @@ export type Draft = {
 };
 
 const example = `#!/bin/bash
-#SBATCH --job-name=hello
 #SBATCH --time=10
 
 hostname
