@@ -179,7 +179,8 @@ describe.runIf(canBrowse).each([
 
   it('follow a bookmark to the shared port, for the owner only, and end with the sign-in', async () => {
     const tab = await mina.context().newPage();
-    expect((await tab.goto(`${shared}/app/${idOf(foreignNotebook)}/`))?.status()).toBe(404);
+    await tab.goto(`${shared}/app/${idOf(foreignNotebook)}/`, {waitUntil: 'commit'});
+    await tab.waitForURL(`${site.origin}/apps`);
     await tab.goto(`${shared}/app/${idOf(notebook)}/tree?a=b`, {waitUntil: 'commit'});
     await tab.waitForURL(`${notebook.url()}tree?a=b`);
     expect(await textOf(tab)).toBe('[a notebook]');
