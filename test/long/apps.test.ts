@@ -305,7 +305,10 @@ it('another user cannot access the ports, sockets, secrets or paths of a session
         `new Promise((done) => { new WebSocket('/api/jobs/sessions/${id}/socket').onclose = ({reason}) => done(reason); })`,
       ),
     ).toBe('session-unknown');
-  for (const {id} of running) expect((await other.goto(`${browser.origin}:8443/app/${id}/`))?.status()).toBe(404);
+  for (const {id} of running) {
+    await other.goto(`${browser.origin}:8443/app/${id}/`, {waitUntil: 'commit'});
+    await other.waitForURL(`${browser.origin}/apps`);
+  }
   await other.close();
 });
 

@@ -1,6 +1,7 @@
 // A hostile page in one app against the user's other app, another user's app and the portal. The browser, nginx, the
 // services, the helper and the sessions are real. test/long/app-isolation.test.ts does the same with Jupyter.
 
+import {X509Certificate} from 'node:crypto';
 import {globSync, readFileSync, symlinkSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import type {Browser, Page} from 'playwright-core';
@@ -124,7 +125,8 @@ describe.runIf(canBrowse).each([
     const root = `${site.storage.home(name)}/.hpcha-sessions`;
     for (const state of globSync(`${root}/*/state.json`)) {
       const secret = readFileSync(join(state, '../secret'), 'utf8');
-      const route = {...JSON.parse(readFileSync(state, 'utf8')), host: '127.0.0.1', secret};
+      const fingerprint = new X509Certificate(readFileSync(join(state, '../tls.pem'))).fingerprint256;
+      const route = {...JSON.parse(readFileSync(state, 'utf8')), host: '127.0.0.1', secret, fingerprint};
       if (route.port !== undefined) (await openTunnel(route, 'end')).destroy();
       await vi.waitFor(() => expect(readFileSync(state, 'utf8')).toContain('ended'), soon);
     }
@@ -180,7 +182,7 @@ describe.runIf(canBrowse).each([
   it('follow a bookmark to the shared port, for the owner only, and end with the sign-in', async () => {
     const tab = await mina.context().newPage();
     await tab.goto(`${shared}/app/${idOf(foreignNotebook)}/`, {waitUntil: 'commit'});
-    await tab.waitForURL(`${site.origin}/apps`);
+    await tab.waitForURL(`${portal}/apps`);
     await tab.goto(`${shared}/app/${idOf(notebook)}/tree?a=b`, {waitUntil: 'commit'});
     await tab.waitForURL(`${notebook.url()}tree?a=b`);
     expect(await textOf(tab)).toBe('[a notebook]');
