@@ -11,7 +11,12 @@ function service() {
   const redis = memoryRedis(sessions);
   const sbatch = vi.fn(async () => ({id: String(sbatch.mock.calls.length)}));
   const send = (unix = 'kim', content = 'script') =>
-    submitOnce({redis: () => redis}, {getDecorator: () => ({claims: {unix}}), headers: {'idempotency-key': 'key'}}, content, sbatch);
+    submitOnce(
+      {redis: () => redis},
+      {getDecorator: () => ({claims: {unix}}), headers: {'idempotency-key': 'key'}},
+      content,
+      sbatch,
+    );
   return {sessions, sbatch, send};
 }
 

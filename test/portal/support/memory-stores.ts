@@ -2,10 +2,9 @@
 
 import {WebRefusal} from '../../../src/portal/app/web-refusal.ts';
 import {type AttemptStore, nameKey, waitAfter} from '../../../src/portal/auth/attempts.ts';
-import type {UserHistory} from '../../../src/portal/auth/user-history.ts';
 import type {Session, SessionStore} from '../../../src/portal/auth/session-store.ts';
 import {checkUnchanged, type User, type UserStore} from '../../../src/portal/auth/user.ts';
-import type {UserRecord} from '../../../src/portal/auth/user-history.ts';
+import type {UserHistory, UserRecord} from '../../../src/portal/auth/user-history.ts';
 
 export type MemorySessions = SessionStore & {
   readonly kept: Map<string, Session>;
