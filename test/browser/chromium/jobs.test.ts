@@ -54,7 +54,7 @@ describe.runIf(canBrowse)('the pages of jobs', () => {
     await row(page, 'sweep').waitFor();
     await page.getByRole('searchbox', {name: 'Filter by user'}).fill('oscar');
     await row(page, 'sweep').waitFor({state: 'detached'});
-    await row(page, 'oscar').waitFor();
+    await row(page, 'train-unet').waitFor();
     await page.getByRole('searchbox', {name: 'Filter by user'}).fill('');
     await page.getByRole('link', {name: '116', exact: true}).click();
     await page.getByRole('heading', {name: 'Job 116'}).waitFor();
