@@ -12,6 +12,16 @@ import type {formActions} from '../base/text/action-forms.ts';
 import type {commandOnlyActions} from '../base/text/actions/command-only.ts';
 import type {ClusterConfig} from '../engine/config/schema.ts';
 
+/** A configuration that was applied to the cluster, by the same build of this program. */
+export type AppliedRevision = {
+  /** With its secrets, which are only compared. */
+  readonly config: ClusterConfig;
+  /** The files that it refers to, as they were then. If absent, they count as changed. */
+  readonly siteFiles?: Snapshot['siteFiles'];
+  /** The hosts that may have some of its settings. A host that missed later revisions is in those too. */
+  readonly hosts: readonly HostName[];
+};
+
 export type ActionContext<Input> = {
   readonly snapshot: Snapshot;
   readonly config: ClusterConfig;
@@ -26,6 +36,8 @@ export type ActionContext<Input> = {
   readonly runIsOver?: boolean;
   /** Recent operations on this cluster by any operator, oldest first. Absent if they were not loaded. */
   readonly past?: readonly PastOperation[];
+  /** Newest first. Nothing is known about a host that is in none of them, so a change gives it every step. */
+  readonly applied?: readonly AppliedRevision[];
 };
 
 /** Every action by its ID, with the fields of its input. */

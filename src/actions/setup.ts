@@ -25,6 +25,7 @@ import {keepingUncomparedPassword} from './outdated-file/secrets.ts';
 import {mergePackageSteps} from './package-step.ts';
 import type {Phase, PhasePart} from './phase.ts';
 import {inSequence, noStages} from './plan-fragment.ts';
+import {plannedHosts} from './platform.ts';
 import {platformNotes, platformRefusals} from './platform-findings.ts';
 import {withPreflight} from './preflight.ts';
 import {unfinishedWorkBlockers} from './progress-markers.ts';
@@ -46,6 +47,7 @@ export type PhaseRange = {
   readonly to: number;
   readonly skip?: readonly number[];
   readonly degraded?: true;
+  readonly scope?: 'change' | 'auto';
 };
 
 type SetupContext = ActionContext<PhaseRange> & Comparison;
@@ -113,6 +115,11 @@ export function planSetup(context: SetupContext, ownWork?: string): PlanResult {
   return blockers.length > 0 ? {kind: 'refusal', findings: blockers} : refuseOverwritingHandEdits(result, context);
 }
 
+/** Applies the difference between the applied revision and the configuration. */
+export function planChange(context: Omit<SetupContext, 'input'>): PlanResult {
+  return planSetup({...context, input: {...allPhases, scope: 'change'}});
+}
+
 function refuseOverwritingHandEdits(result: PlanResult, {snapshot, overrides}: ActionContext<PhaseRange>): PlanResult {
   if (result.kind !== 'plan') return result;
   const {blockers, accepted} = applyOverrides(handEditFindings(handEdits(result.plan, snapshot)), overrides);
@@ -124,7 +131,7 @@ function refuseOverwritingHandEdits(result: PlanResult, {snapshot, overrides}: A
 type Planned = {readonly phase: Phase; readonly part: PhasePart};
 
 function buildPlan(context: SetupContext, planned: readonly Planned[], notes: readonly Finding[]): Plan {
-  const {config, input, overrides} = context;
+  const {snapshot, config, input, overrides} = context;
   const phaseSteps = mergePackageSteps(planned.flatMap(({part}) => (part.kind === 'part' ? part.steps : [])));
   const steps = withReferenceCopies(keepingUncomparedPassword(phaseSteps, context), config);
   const used = new Set(steps.map(({stage}) => stage));
@@ -140,6 +147,7 @@ function buildPlan(context: SetupContext, planned: readonly Planned[], notes: re
     danger: dangerOf(steps, overrides),
     target: config.cluster.name,
     failAlone: hostnames(config.nodes.compute_nodes.filter((node) => !isController(config, node))),
+    ...(hasAllPhases && {covers: hostnames(plannedHosts(snapshot, config))}),
     ...inSequence(
       opensRepository ? checkSftpHostKey(config, firstPhase) : noStages,
       withPreflight(

@@ -95,6 +95,12 @@ export type Plan = {
    * its majority is counted without them.
    */
   readonly without?: readonly HostName[];
+  /** Controllers that are down and get no steps. Unlike those in `without`, they count for the lock's majority. */
+  readonly unreached?: readonly HostName[];
+  /** The hosts that have the whole configuration once their steps have succeeded, also those without steps. */
+  readonly covers?: readonly HostName[];
+  /** What the plan changes, in the terms of the configuration file. */
+  readonly changes?: readonly Text[];
   /**
    * The next steps depend on the result of this plan, so the action is planned again afterwards, under the same
    * confirmation.

@@ -22,6 +22,7 @@ export const deploymentActions = defineActions({
       to: {kind: 'number', title: {en: 'last phase', ko: '마지막 단계'}, required: true, ...phase},
       skip: {kind: 'number', isList: true, ...phase},
       degraded: {kind: 'flag'},
+      scope: {kind: 'choice', choices: ['change', 'auto']},
     },
     command: 'own',
   },
