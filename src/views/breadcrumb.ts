@@ -1,5 +1,6 @@
 // The breadcrumb line below the header.
 
+import {tablePages} from '../base/text/table-pages.ts';
 import {countOpenAlerts} from '../terminal/state/alerts.ts';
 import {type ConsoleState, topLayer} from '../terminal/state/console-state.ts';
 import type {Layer} from '../terminal/state/layers.ts';
@@ -49,7 +50,7 @@ export function layerName(layer: Layer, style: Style): string {
     case 'job':
       return layer.id;
     case 'slurm-table':
-      return style.text(`tab.${layer.topic}`);
+      return tablePages[layer.topic].title[style.language];
     case 'controller':
       return layer.host;
     case 'run':

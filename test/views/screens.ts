@@ -178,7 +178,7 @@ export function everyScreen(hosts: readonly string[]): Readonly<Record<string, r
     job: [...bad, command('jobs'), jobsRead(), command('open', ['job:9']), jobRead(buildJob('9', 'FAILED'))],
     'node grid': [...bad, command('nodes'), nodesRead(1000)],
     'node list': [...bad, command('nodes'), nodesRead(100), command('next'), readFailed({kind: 'nodes'})],
-    'fair share': [...bad, command('jobs'), command('previous'), tableRead('fairshare')],
+    'fair share': [...bad, command('nodes'), ...Array.from({length: 5}, () => command('next')), tableRead('fairshare')],
     healthy: [judged(buildJudgement({hosts}))],
     troubled: bad,
     'troubled, last finding': [...bad, command('bottom', ['service:host', 'finding:Fault39End@cluster'])],

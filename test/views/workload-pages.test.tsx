@@ -1,7 +1,7 @@
 // The pages for jobs, nodes and Slurm's tables, drawn by Ink in both sizes and languages, with a controller off.
 
 import {describe, expect, it} from 'vitest';
-import {tableTopics} from '../../src/base/core/workload.ts';
+import {tablePages, tableTopics} from '../../src/base/text/table-pages.ts';
 import {healthy} from '../actions/support/healthy.ts';
 import {buildJudgement} from '../state/builders/judgement.ts';
 import {openKeyboard} from '../state/builders/keyboard.ts';
@@ -77,7 +77,22 @@ describe.each(variants)('at $columns x $rows in $language, in $mode mode', (opti
   });
 
   it.each(tableTopics)('the table of %s leaves out its empty columns', (topic) => {
-    expect(drawn(open().line(topic).send(tableRead(topic)))).toMatch(/Name +MaxWall *\n +short +01:00:00/);
+    const {command = topic, title} = tablePages[topic];
+    const screen = drawn(open().line(command).send(tableRead(topic)));
+    expect(screen).toMatch(/Name +MaxWall *\n +short +01:00:00/);
+    expect(screen).toContain(`[${title[options.language]}]`);
+  });
+
+  it('a wide table shortens its longest column, keeps its last one, and shows its problems', () => {
+    const columns = [{key: 'who'}, {key: 'what'}, {key: 'size', format: 'bytes'}] as const;
+    const table = {columns, rows: [['kim', 'x'.repeat(300), 2048]], problems: ['node7 timed out']};
+    const screen = drawn(
+      open()
+        .line('qos')
+        .send({...tableRead('qos'), data: {kind: 'table', table}}),
+    );
+    expect(screen).toMatch(/kim +x+… +2 KiB/);
+    expect(screen).toContain('node7 timed out');
   });
 
   it('a failed query is shown with the last result, and never as an empty list', () => {

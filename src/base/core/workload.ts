@@ -4,16 +4,15 @@
 import type {Job} from './job.ts';
 import type {Text} from './message.ts';
 import type {HostName} from './service.ts';
-
-export const tableTopics = ['partitions', 'reservations', 'qos', 'fairshare'] as const;
-export type TableTopic = (typeof tableTopics)[number];
+import type {Table} from './table.ts';
 
 export type WorkloadQuery =
   /** Without `days`, the jobs that slurmctld knows. With it, the jobs that finished in that many days. */
   | {readonly kind: 'jobs'; readonly days: number | null; readonly user?: string}
   | {readonly kind: 'job'; readonly id: string}
   | {readonly kind: 'nodes'}
-  | {readonly kind: 'table'; readonly topic: TableTopic};
+  /** The topics are in src/base/text/table-pages.ts. */
+  | {readonly kind: 'table'; readonly topic: string};
 
 /** The result of a query. */
 export type WorkloadData<Query extends WorkloadQuery = WorkloadQuery> = Extract<AnyData, {kind: Query['kind']}>;
@@ -22,10 +21,7 @@ type AnyData =
   | {readonly kind: 'jobs'; readonly jobs: readonly Job[]}
   | {readonly kind: 'job'; readonly detail: JobDetail}
   | {readonly kind: 'nodes'; readonly nodes: readonly SlurmNode[]}
-  | {readonly kind: 'table'; readonly table: SlurmTable};
-
-/** The columns have the names that Slurm's own commands use. */
-export type SlurmTable = {readonly columns: readonly string[]; readonly rows: readonly (readonly string[])[]};
+  | {readonly kind: 'table'; readonly table: Table};
 
 export type Share = {readonly used: number; readonly total: number};
 

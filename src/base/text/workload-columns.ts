@@ -4,7 +4,7 @@ import type {Job} from '../core/job.ts';
 import type {Language} from '../core/message.ts';
 import {formatBytes, formatMoment, formatSlurmTime} from '../core/quantity.ts';
 import type {Instant} from '../core/reading.ts';
-import type {Share, SlurmNode, SlurmTable} from '../core/workload.ts';
+import type {Share, SlurmNode} from '../core/workload.ts';
 import {type UiTextId, uiText} from './console.ts';
 import {waitingReason} from './job-reasons.ts';
 
@@ -70,10 +70,3 @@ export const nodeColumns: readonly ListColumn<SlurmNode>[] = [
   {title: 'column.gpus', align: 'right', text: ({gpus}) => shareText(gpus)},
   {title: 'column.reason', text: nodeReasonText},
 ];
-
-/** The rows of one of Slurm's tables, with its times in the local time zone. */
-export function tableCells({columns, rows}: SlurmTable, locale: Locale): SlurmTable['rows'] {
-  const isTime = (cell: string, index: number): boolean =>
-    columns[index]?.endsWith('Time') === true && !Number.isNaN(Date.parse(cell));
-  return rows.map((row) => row.map((cell, index) => (isTime(cell, index) ? formatIsoMoment(cell, locale) : cell)));
-}

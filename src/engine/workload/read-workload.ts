@@ -6,10 +6,10 @@ import {newestFirst} from '../../base/core/slurm/jobs.ts';
 import {readNodes} from '../../base/core/slurm/nodes.ts';
 import {readQueue} from '../../base/core/slurm/queue.ts';
 import type {WorkloadData, WorkloadQuery} from '../../base/core/workload.ts';
-import {t} from '../../base/text/phrases.ts';
+import {isTableTopic} from '../../base/text/table-pages.ts';
 import {readJobDetail} from './read-job-detail.ts';
-import {readTable} from './read-tables.ts';
-import {onAnyController, type SlurmClient, type WorkloadSource} from './slurm-client.ts';
+import {onAnyController, requireAccounting, type SlurmClient, type WorkloadSource} from './slurm-client.ts';
+import {tableReaders} from './table-readers.ts';
 
 export function readWorkload<Query extends WorkloadQuery>(
   source: WorkloadSource,
@@ -21,19 +21,15 @@ export async function readWorkload(
   query: WorkloadQuery,
   signal: AbortSignal,
 ): Promise<WorkloadData> {
-  const needsAccounting =
-    (query.kind === 'jobs' && query.days !== null) ||
-    (query.kind === 'table' && (query.topic === 'qos' || query.topic === 'fairshare'));
-  if (needsAccounting && !source.config.slurm.accounting)
-    throw new HpchaError({
-      code: 'config',
-      where: 'slurm',
-      what: t('this needs the accounting, but slurm.accounting is off'),
-    });
+  if (query.kind === 'table') {
+    if (!isTableTopic(query.topic)) throw new HpchaError({code: 'bug', where: 'table', what: query.topic});
+    return {kind: 'table', table: await tableReaders[query.topic](source, signal)};
+  }
+  if (query.kind === 'jobs' && query.days !== null) requireAccounting(source);
   return onAnyController(source, signal, (slurm) => answer(slurm, query));
 }
 
-async function answer(slurm: SlurmClient, query: WorkloadQuery): Promise<WorkloadData> {
+async function answer(slurm: SlurmClient, query: Exclude<WorkloadQuery, {kind: 'table'}>): Promise<WorkloadData> {
   switch (query.kind) {
     case 'jobs': {
       const {days, user = null} = query;
@@ -44,7 +40,5 @@ async function answer(slurm: SlurmClient, query: WorkloadQuery): Promise<Workloa
       return {kind: 'job', detail: await readJobDetail(slurm, query.id)};
     case 'nodes':
       return {kind: 'nodes', nodes: await readNodes(slurm)};
-    case 'table':
-      return {kind: 'table', table: await readTable(slurm, query.topic)};
   }
 }

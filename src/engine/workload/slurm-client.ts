@@ -89,6 +89,15 @@ export function unreadableOutput(command: SlurmProgram): HpchaError {
   });
 }
 
+export function requireAccounting({config}: WorkloadSource): void {
+  if (config.slurm.accounting) return;
+  throw new HpchaError({
+    code: 'config',
+    where: 'slurm',
+    what: t('this needs the accounting, but slurm.accounting is off'),
+  });
+}
+
 /** These errors would be the same on every controller. */
 const finalErrors: ReadonlySet<string> = new Set(['usage', 'bad-data', 'bug', 'cancelled']);
 

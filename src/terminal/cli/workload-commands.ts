@@ -1,8 +1,8 @@
 // Defines the commands for daily work: `jobs`, `nodes`, Slurm's tables, `exec` and `report`.
 
 import {type Command, InvalidArgumentError, Option} from 'commander';
-import {tableTopics} from '../../base/core/workload.ts';
 import {jobOrders, nodeOrders} from '../../base/core/workload-lists.ts';
+import {tablePages, tableTopics} from '../../base/text/table-pages.ts';
 import type {Bind, CommandOptions} from './options.ts';
 import {addRunFlags} from './run/run-flags.ts';
 
@@ -30,7 +30,7 @@ export function addWorkloadCommands(program: Command, bind: Bind): void {
       .addOption(new Option('--sort <order>').choices(nodeOrders)),
     async (io, options) => (await import('./workload.ts')).runNodes(io, options),
   );
-  for (const topic of tableTopics)
+  for (const topic of tableTopics.filter((each) => tablePages[each].command === undefined))
     bind(program.command(topic), async (io, options) => (await import('./workload.ts')).runTable(io, options, topic));
   bind(addRunFlags(program.command('exec <hosts> <command...>').option('--user <name>')), async (io, options, words) =>
     (await import('./exec.ts')).runExec(io, options, words),

@@ -1,22 +1,18 @@
-// `jobs`, `nodes`, `partitions`, `reservations`, `qos` and `fairshare`: the command-line twins of the console's pages.
+// `jobs`, `nodes` and the tables, such as `partitions`: the command-line twins of the console's pages.
 
 import {inputError} from '../../actions/input-validation.ts';
+import {cleanText} from '../../base/core/clean-text.ts';
 import {HpchaError} from '../../base/core/error.ts';
 import {type Language, translate} from '../../base/core/message.ts';
 import type {WorkloadData, WorkloadQuery} from '../../base/core/workload.ts';
-import {type JobDetail, jobFiles, type Part, type TableTopic} from '../../base/core/workload.ts';
+import {type JobDetail, jobFiles, type Part} from '../../base/core/workload.ts';
 import {jobOrders, listJobs, listNodes, nodeOrders} from '../../base/core/workload-lists.ts';
 import {uiText} from '../../base/text/console.ts';
 import {jobFacts} from '../../base/text/job-facts.ts';
 import {t} from '../../base/text/phrases.ts';
-import {
-  jobColumns,
-  type ListColumn,
-  type Locale,
-  nodeColumns,
-  noValue,
-  tableCells,
-} from '../../base/text/workload-columns.ts';
+import {tableCells, tableRecords} from '../../base/text/table-cells.ts';
+import type {TableTopic} from '../../base/text/table-pages.ts';
+import {jobColumns, type ListColumn, type Locale, nodeColumns, noValue} from '../../base/text/workload-columns.ts';
 import {readWorkload} from '../../engine/workload/read-workload.ts';
 import type {CliIo} from './io.ts';
 import {languageOf} from './language.ts';
@@ -112,11 +108,16 @@ export async function runNodes(io: CliIo, options: CommandOptions): Promise<numb
   return 0;
 }
 
+/** The exit code is 1 if the table may be incomplete. */
 export async function runTable(io: CliIo, options: CommandOptions, topic: TableTopic): Promise<number> {
   const {table} = await query(io, options, {kind: 'table', topic});
-  const record = (row: readonly string[]): object =>
-    Object.fromEntries(table.columns.map((column, index) => [column, row[index]?.trim() ?? '']));
-  if (options.json) printJson(io, {[topic]: table.rows.map(record)});
-  else io.stdout(textTable([table.columns, ...tableCells(table, localeOf(io, options))]));
-  return 0;
+  const locale = localeOf(io, options);
+  const {problems = []} = table;
+  if (options.json) printJson(io, {[topic]: tableRecords(table), ...(problems.length > 0 && {problems})});
+  else {
+    const {titles, rows, isRightAligned} = tableCells(table, locale);
+    io.stdout(textTable([titles, ...rows], isRightAligned));
+    for (const problem of problems) io.stderr(`${cleanText(translate(problem, locale.language))}\n`);
+  }
+  return problems.length > 0 ? 1 : 0;
 }

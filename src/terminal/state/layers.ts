@@ -7,7 +7,8 @@ import type {Finding} from '../../base/core/finding.ts';
 import type {Instant, ReadError} from '../../base/core/reading.ts';
 import type {HostName, ServiceId} from '../../base/core/service.ts';
 import type {ProbeId} from '../../base/core/snapshot.ts';
-import type {JobFileName, TableTopic} from '../../base/core/workload.ts';
+import type {JobFileName} from '../../base/core/workload.ts';
+import type {TableTopic} from '../../base/text/table-pages.ts';
 import type {LogFilter} from './log-filter.ts';
 import type {ActionPlan, PhaseRange, PlanStage} from './summaries.ts';
 

@@ -3,6 +3,7 @@
 
 import type {ReadError} from '../../base/core/reading.ts';
 import type {WorkloadQuery} from '../../base/core/workload.ts';
+import {isTableTopic, tablePages} from '../../base/text/table-pages.ts';
 import type {ConsoleDeps} from './console-deps.ts';
 import type {ConsoleEvent} from './console-event.ts';
 import {queryKey} from './workload.ts';
@@ -12,6 +13,11 @@ const minPauseMs = 3000;
 const pausePerQueryTime = 9;
 /** A failed query often takes its whole timeout, and the operator is waiting for Slurm to return. */
 const pauseAfterFailureMs = 5000;
+
+function shortestPauseMs(query: WorkloadQuery): number {
+  const page = query.kind === 'table' && isTableTopic(query.topic) ? tablePages[query.topic] : undefined;
+  return page?.pauseMs ?? minPauseMs;
+}
 
 type PollerDeps = {
   readonly read: NonNullable<ConsoleDeps['readWorkload']>;
@@ -56,7 +62,7 @@ export class WorkloadPoller {
     );
     if (signal.aborted) return;
     const pauseMs = event.type === 'workload-read' ? (now() - startedAt) * pausePerQueryTime : pauseAfterFailureMs;
-    this.#dueAt.set(queryKey(query), now() + Math.max(minPauseMs, pauseMs));
+    this.#dueAt.set(queryKey(query), now() + Math.max(shortestPauseMs(query), pauseMs));
     this.#schedule(query, signal);
     dispatch(event);
   }

@@ -1,6 +1,6 @@
-// The tabs of the pages for jobs, nodes and Slurm's tables, in the order of the Tab key.
+// The tabs of the pages for jobs, nodes and tables, in the order of the Tab key.
 
-import {tableTopics} from '../../base/core/workload.ts';
+import {isTableTopic, tablePages, tableTopics} from '../../base/text/table-pages.ts';
 import {atStart, type WorkloadListLayer} from './layers.ts';
 
 export const workloadTabs = ['queue', 'finished', 'grid', 'nodes', ...tableTopics] as const;
@@ -8,6 +8,11 @@ export type WorkloadTab = (typeof workloadTabs)[number];
 
 /** The periods of finished jobs that `t` cycles through. */
 export const finishedDays = [1, 7, 30] as const;
+
+/** The tab that shows what this command prints. */
+export function tabOfCommand(name: string): WorkloadTab | undefined {
+  return workloadTabs.find((tab) => ((isTableTopic(tab) && tablePages[tab].command) || tab) === name);
+}
 
 export function layerOfTab(tab: WorkloadTab): WorkloadListLayer {
   const list = {cursor: atStart, marked: new Set<string>()};

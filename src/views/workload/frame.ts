@@ -1,11 +1,12 @@
-// What the pages for jobs, nodes and Slurm's tables share: the tabs, the status line and the visible part of a list.
+// What the pages for jobs, nodes and tables share: the tabs, the status line and the visible part of a list.
 
 import {formatClock, formatCount} from '../../base/core/quantity.ts';
+import {isTableTopic, tablePages} from '../../base/text/table-pages.ts';
 import type {ListColumn, Locale} from '../../base/text/workload-columns.ts';
 import type {Layer, WorkloadListLayer} from '../../terminal/state/layers.ts';
 import {readingFor} from '../../terminal/state/workload.ts';
 import {tabOf, workloadTabs} from '../../terminal/state/workload-tabs.ts';
-import {cell, type Row, span, spread} from '../kit/row.ts';
+import {cell, type Row, rowWidth, span, spread} from '../kit/row.ts';
 import {clean, widthOf, wrap} from '../kit/text-width.ts';
 import type {Tone} from '../kit/theme.ts';
 import type {PageContext} from '../page.ts';
@@ -19,9 +20,25 @@ export function tabSpans(titles: readonly string[], current: number): Row {
   return titles.map((title, index) => (index === current ? span(`[${title}]`, 'strong') : span(` ${title} `, 'dim')));
 }
 
-export function tabsRow({style}: PageContext, layer: WorkloadListLayer): Row {
-  const titles = workloadTabs.map((tab) => style.text(`tab.${tab}`));
-  return tabSpans(titles, workloadTabs.indexOf(tabOf(layer)));
+/** If the tabs do not fit, those farthest from the current one give way to an ellipsis. */
+export function tabsRow({style, size}: PageContext, layer: WorkloadListLayer): Row {
+  const titles = workloadTabs.map((tab) =>
+    isTableTopic(tab) ? tablePages[tab].title[style.language] : style.text(`tab.${tab}`),
+  );
+  const current = workloadTabs.indexOf(tabOf(layer));
+  const tabs = tabSpans(titles, current);
+  const more = span(style.glyphs.ellipsis, 'dim');
+  let [start, end] = [0, tabs.length];
+  const shown = (): Row => [
+    ...(start > 0 ? [more] : []),
+    ...tabs.slice(start, end),
+    ...(end < tabs.length ? [more] : []),
+  ];
+  while (end - start > 1 && rowWidth(shown()) > size.width) {
+    if (current - start > end - 1 - current) start += 1;
+    else end -= 1;
+  }
+  return shown();
 }
 
 /** Says that the first query is running, or that the last one failed. It is empty while the data is current. */

@@ -1,6 +1,7 @@
-// The pages of partitions, reservations, QOS and fair share, with the columns that Slurm's own commands print.
+// The page of a table, such as the partitions.
 
-import {tableCells} from '../../base/text/workload-columns.ts';
+import {translate} from '../../base/core/message.ts';
+import {tableCells} from '../../base/text/table-cells.ts';
 import type {LayerOf} from '../../terminal/state/layers.ts';
 import {matchesFilter} from '../../terminal/state/list-order.ts';
 import {readingFor} from '../../terminal/state/workload.ts';
@@ -10,23 +11,44 @@ import type {Tone} from '../kit/theme.ts';
 import {type Page, type PageContext, textPage} from '../page.ts';
 import {emptyRow, localeOf, tabsRow, troubleRows} from './frame.ts';
 
+const gap = '  ';
+const maxProblems = 3;
+
 export function slurmTablePage(context: PageContext, layer: LayerOf<'slurm-table'>): Page {
   const {state, style, size} = context;
   const {last, error} = readingFor(state, layer);
-  const top = [tabsRow(context, layer), ...troubleRows(context, layer)];
-  if (last?.data.kind !== 'table') return {rows: top, items: null, last: 0};
+  const status = [tabsRow(context, layer), ...troubleRows(context, layer)];
+  if (last?.data.kind !== 'table') return {rows: status, items: null, last: 0};
   const {table} = last.data;
-  const shown = tableCells(table, localeOf(context)).filter((row) => matchesFilter(layer.cursor.filter, row.join(' ')));
-  if (shown.length === 0) return {rows: [...top, emptyRow(context, table.rows.length > 0)], items: null, last: 0};
-  // A column without values is left out, so that those with values fit on a narrow screen.
-  const widths = table.columns.map((title, column) => {
-    const widest = shown.reduce((most, row) => Math.max(most, widthOf(row[column] ?? '')), 0);
-    return widest === 0 ? 0 : Math.min(Math.floor(size.width / 3), Math.max(widest, widthOf(title)));
-  });
+  const problems = (table.problems ?? [])
+    .slice(0, maxProblems)
+    .map((text) => [span(` ${style.glyphs.level.unknown} ${translate(text, style.language)}`, 'unknown')]);
+  const top = [...status, ...problems];
+  const {titles, rows, isRightAligned} = tableCells(table, localeOf(context));
+  const shown = rows.filter((row) => matchesFilter(layer.cursor.filter, row.join(' ')));
+  if (shown.length === 0) return {rows: [...top, emptyRow(context, rows.length > 0)], items: null, last: 0};
+  const widths = columnWidths(titles, shown, size.width);
   const rowOf = (cells: readonly string[], tone: Tone): Row =>
-    widths.flatMap((width, column) => (width === 0 ? [] : [span('  '), cell(cells[column] ?? '', width, style, tone)]));
-  const head = [...top, rowOf(table.columns, 'dim')];
+    widths.flatMap((width, column) =>
+      width === 0
+        ? []
+        : [span(gap), cell(cells[column] ?? '', width, style, tone, isRightAligned[column] ? 'right' : 'left')],
+    );
+  const head = [...top, rowOf(titles, 'dim')];
   const lines = shown.map((cells) => rowOf(cells, error === null ? 'plain' : 'dim'));
   const page = textPage(lines, layer.cursor.line, Math.max(1, size.height - head.length));
   return {...page, rows: [...head, ...page.rows]};
+}
+
+/** A column without values is left out. The widest columns are then shortened until all fit on the screen. */
+function columnWidths(titles: readonly string[], rows: readonly (readonly string[])[], room: number): number[] {
+  const wanted = titles.map((title, column) => {
+    const widest = rows.reduce((most, row) => Math.max(most, widthOf(row[column] ?? '')), 0);
+    return widest === 0 ? 0 : Math.max(widest, widthOf(title));
+  });
+  const needed = (limit: number): number =>
+    wanted.reduce((sum, width) => sum + (width === 0 ? 0 : gap.length + Math.min(limit, width)), 0);
+  let limit = room;
+  while (limit > 1 && needed(limit) > room) limit -= 1;
+  return wanted.map((width) => Math.min(limit, width));
 }

@@ -2,7 +2,8 @@
 
 import type {Job} from '../../../src/base/core/job.ts';
 import {phaseOf} from '../../../src/base/core/slurm/values.ts';
-import type {JobDetail, SlurmNode, TableTopic, WorkloadData, WorkloadQuery} from '../../../src/base/core/workload.ts';
+import type {JobDetail, SlurmNode, WorkloadData, WorkloadQuery} from '../../../src/base/core/workload.ts';
+import type {TableTopic} from '../../../src/base/text/table-pages.ts';
 import type {ConsoleEvent} from '../../../src/terminal/state/console-event.ts';
 import {startOfTest} from './judgement.ts';
 
@@ -75,7 +76,10 @@ export const jobRead = (job: Job) => read({kind: 'job', id: job.id}, {kind: 'job
 export const tableRead = (topic: TableTopic) =>
   read(
     {kind: 'table', topic},
-    {kind: 'table', table: {columns: ['Name', 'Unused', 'MaxWall'], rows: [['short', '', '01:00:00']]}},
+    {
+      kind: 'table',
+      table: {columns: [{key: 'Name'}, {key: 'Unused'}, {key: 'MaxWall'}], rows: [['short', '', '01:00:00']]},
+    },
   );
 
 export function readFailed(query: WorkloadQuery): ConsoleEvent {

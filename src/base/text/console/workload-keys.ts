@@ -6,7 +6,7 @@ export const workloadKeyTexts = {
   'help.scope.jobs': {en: 'job list', ko: '작업 목록'},
   'help.scope.job': {en: 'job page', ko: '작업 상세'},
   'help.scope.nodes': {en: 'node grid and list', ko: '노드 격자와 목록'},
-  'help.scope.slurm-table': {en: 'partitions, reservations, QOS and fair share', ko: '파티션, 예약, QOS, 공정 배분'},
+  'help.scope.slurm-table': {en: 'tables, such as the partitions', ko: '파티션 등의 표'},
   'hint.jobs': {en: 'jobs', ko: '작업'},
   'help.jobs': {en: 'show the jobs', ko: '작업 목록 보기'},
   'hint.nodes': {en: 'nodes', ko: '노드'},

@@ -14,7 +14,7 @@ import type {LineMeaning} from '../../state/console-event.ts';
 import type {PageName} from '../../state/layers.ts';
 import {pageNames} from '../../state/layers.ts';
 import type {ConsoleSummary} from '../../state/summaries.ts';
-import {workloadTabs} from '../../state/workload-tabs.ts';
+import {tabOfCommand} from '../../state/workload-tabs.ts';
 import {addActionCommands, inputOf} from '../action-commands.ts';
 import {addConfigCommands} from '../config-commands.ts';
 import type {Bind, CommandOptions} from '../options.ts';
@@ -142,7 +142,7 @@ export function commandTree(found: (parsed: ParsedCommand) => void): Command {
 }
 
 function meaningOfCommand({name, options, words}: ParsedCommand, line: readonly string[]): LineMeaning {
-  const tab = workloadTabs.find((each) => each === name);
+  const tab = tabOfCommand(name);
   if (tab !== undefined) return {kind: 'workload', tab: tab === 'nodes' ? 'grid' : tab, filter: filterOf(options)};
   // These options and arguments select another action than the dialog of the same name.
   const hasNoDialog =

@@ -1,0 +1,28 @@
+// The reader of each table in src/base/text/table-pages.ts.
+
+import type {Table} from '../../base/core/table.ts';
+import type {TableTopic} from '../../base/text/table-pages.ts';
+import {readPartitionTable, readQosTable, readReservationTable, readShareTable} from './read-tables.ts';
+import {onAnyController, requireAccounting, type SlurmClient, type WorkloadSource} from './slurm-client.ts';
+
+type TableReader = (source: WorkloadSource, signal: AbortSignal) => Promise<Table>;
+type SlurmReader = (slurm: SlurmClient) => Promise<Table>;
+
+const fromSlurm =
+  (read: SlurmReader): TableReader =>
+  (source, signal) =>
+    onAnyController(source, signal, read);
+
+const fromAccounting =
+  (read: SlurmReader): TableReader =>
+  (source, signal) => {
+    requireAccounting(source);
+    return onAnyController(source, signal, read);
+  };
+
+export const tableReaders: Readonly<Record<TableTopic, TableReader>> = {
+  partitions: fromSlurm(readPartitionTable),
+  reservations: fromSlurm(readReservationTable),
+  qos: fromAccounting(readQosTable),
+  fairshare: fromAccounting(readShareTable),
+};
