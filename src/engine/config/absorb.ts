@@ -1,7 +1,8 @@
 // Writes settings that were found on the hosts into the text of the configuration, and keeps its comments.
 
 import type {Document} from 'yaml';
-import {isMap, isSeq, parseDocument} from 'yaml';
+import {isMap, isSeq} from 'yaml';
+import {editText} from './edit-text.ts';
 import {reviewConfig} from './load.ts';
 import type {KeyPath} from './message.ts';
 import {splitRanges} from './split-ranges.ts';
@@ -17,13 +18,15 @@ export function absorb<T extends FoundSetting>(
   env: Variables,
 ): {readonly text: string; readonly left: readonly T[]} {
   const written = (some: readonly T[]): string | undefined => {
-    const document = parseDocument(text);
     const settingsByNode = Map.groupBy(some, ({key = []}) => (key[1] === 'compute_nodes' ? key[2] : undefined));
-    const entryOfNode = splitRanges(document, (node) =>
-      JSON.stringify(settingsByNode.get(node)?.map(({key = [], value}) => [key.slice(3), value]) ?? []),
-    );
-    if (!some.every((each) => addSetting(document, each, entryOfNode))) return undefined;
-    const next = document.toString({lineWidth: 0});
+    let hasAll = false;
+    const next = editText(text, (document) => {
+      const entryOfNode = splitRanges(document, (node) =>
+        JSON.stringify(settingsByNode.get(node)?.map(({key = [], value}) => [key.slice(3), value]) ?? []),
+      );
+      hasAll = some.every((each) => addSetting(document, each, entryOfNode));
+    });
+    if (!hasAll) return undefined;
     return reviewConfig('', next, env).messages.some(({level}) => level === 'error') ? undefined : next;
   };
   const byKey = Map.groupBy(found, ({key}) => key?.join());

@@ -1,6 +1,7 @@
 // Replaces secrets in the text of the configuration, at the place where their values are written, and keeps its comments.
 
-import {type Document, isScalar, parseDocument, type Scalar} from 'yaml';
+import {type Document, isScalar, type Scalar} from 'yaml';
+import {editText} from './edit-text.ts';
 import {environmentDefaults} from './resolve.ts';
 
 const variablesByKey: Readonly<Record<string, string>> = environmentDefaults;
@@ -10,12 +11,12 @@ const variablesByKey: Readonly<Record<string, string>> = environmentDefaults;
  * the file defines. The caller must load the result to see which values have changed.
  */
 export function replaceSecretsInText(text: string, keys: readonly string[], generate: () => string): string {
-  const document = parseDocument(text);
-  for (const scalar of new Set(keys.flatMap((key) => scalarOf(document, key) ?? []))) {
-    scalar.value = generate();
-    scalar.type = 'QUOTE_DOUBLE';
-  }
-  return document.toString({lineWidth: 0});
+  return editText(text, (document) => {
+    for (const scalar of new Set(keys.flatMap((key) => scalarOf(document, key) ?? []))) {
+      scalar.value = generate();
+      scalar.type = 'QUOTE_DOUBLE';
+    }
+  });
 }
 
 function scalarOf(document: Document, key: string): Scalar | undefined {
