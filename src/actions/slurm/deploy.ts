@@ -54,6 +54,7 @@ import {pamAdopt} from './deploy-pam-adopt.ts';
 import {slurmRefusals} from './deploy-refusals.ts';
 import {siteFileSteps} from './deploy-site.ts';
 import {firstController} from './first-controller.ts';
+import {loginFenceSteps} from './lease/deploy-fence.ts';
 import {leaseFileSteps, leaseServices} from './lease/deploy-lease.ts';
 import {resetFenceTerms, stateIntoStores, stateOutOfStores} from './lease/move-state.ts';
 import {retireControllerSteps, stopOtherKindStep} from './manual/deploy-manual.ts';
@@ -229,6 +230,7 @@ function fileSteps(snapshot: Snapshot, config: ClusterConfig, nodes: readonly Co
       packages(hostname, 'slurmLogin'),
       ...accountAndDirectorySteps(hostname, false),
       ...daemonSteps(hostname, []),
+      ...loginFenceSteps(stage, hostname, config),
     ]),
   ];
 }

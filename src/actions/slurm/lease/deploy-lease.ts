@@ -8,7 +8,7 @@ import type {HostName} from '../../../base/core/service.ts';
 import {diskUnit, leasePaths, leasePorts, leaseUnits, type SupervisorSettings} from '../../../base/core/slurm-lease.ts';
 import type {Snapshot} from '../../../base/core/snapshot.ts';
 import {t} from '../../../base/text/phrases.ts';
-import {leaseVoters, slurmNodes} from '../../../engine/config/hosts.ts';
+import {leaseVoters} from '../../../engine/config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../../engine/config/schema.ts';
 import {exitsZero, shellProgram} from '../../command-operations.ts';
 import {directoryStep, filesStep, type RootFile} from '../../file-steps.ts';
@@ -96,9 +96,7 @@ function supervisorSettings(config: ClusterConfig, {hostname}: ControllerConfig)
 }
 
 export function leaseFileSteps(stage: string, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
-  const nodeAddresses = slurmNodes(config)
-    .map(({ip_address}) => `${ip_address}\n`)
-    .join('');
+  const nodeAddresses = config.nodes.compute_nodes.map(({ip_address}) => `${ip_address}\n`).join('');
   return leaseVoters(config).flatMap((voter) => {
     const {hostname: on, ip_address: address} = voter;
     const readers = readerMarks(voter);
