@@ -84,6 +84,7 @@ export const coverage: Readonly<Record<string, Coverage>> = {
   'site-storage-nfs': {minutes: 11, subjects: ['siteStorage'], rotation: 'platform'},
   'site-storage-restore': {minutes: 11, subjects: ['siteStorage'], also: ['backup', 'uninstall']},
   'site-storage-state': {minutes: 5, subjects: ['siteStorage'], also: ['slurm']},
+  'slurm-clients': {minutes: 2, subjects: ['supervisor'], leavesLabIntact: true},
   'slurm-gate': {minutes: 3, subjects: ['supervisor'], leavesLabIntact: true},
   'slurm-lease': {minutes: 7, subjects: ['supervisor'], also: ['slurm', 'members']},
   'slurm-under-load': {minutes: 22, subjects: ['supervisor'], rotation: 'load'},

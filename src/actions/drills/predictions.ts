@@ -80,10 +80,10 @@ export function slowestRedisClusterFailoverMs({redis}: ClusterConfig): number {
 }
 
 /**
- * With the lease: its expiry, an election in etcd, and the start of slurmctld. Without: SlurmctldTimeout, the standby's
+ * With the lease: its expiry, a standby's next query, and the start of slurmctld. Without: SlurmctldTimeout, the standby's
  * ping interval, and loading the state.
  */
 export function slurmFailoverMs(config: ClusterConfig): number {
   const timeout = config.slurm.controller_timeout;
-  return (hasSlurmLease(config) ? leaseSeconds(timeout) : timeout) * 1000 + 4_000;
+  return hasSlurmLease(config) ? leaseSeconds(timeout) * 1000 + 2_000 : timeout * 1000 + 4_000;
 }

@@ -8,21 +8,20 @@ import {LocalStore} from './store/local-store.ts';
 import {Replicas} from './store/replicas.ts';
 import type {Credentials, System} from './system/system.ts';
 
-export type Standby = {readonly host: string; readonly findUnreachable: FindUnreachable};
+export type Standby = {readonly host: string; readonly member: Etcd; readonly findUnreachable: FindUnreachable};
 
 export type ClusterAccess = {
   readonly system: System;
   readonly settings: SupervisorSettings;
   /** Through any member that is part of a majority. */
   readonly etcd: Etcd;
+  readonly ownMember: Etcd;
   readonly replicas: Replicas;
   /** The other controllers that can run slurmctld. */
   readonly standbys: readonly Standby[];
 };
 
-export async function openClusterAccess(
-  system: System,
-): Promise<ClusterAccess & {readonly ownMember: Etcd; readonly credentials: Credentials}> {
+export async function openClusterAccess(system: System): Promise<ClusterAccess & {readonly credentials: Credentials}> {
   const [settings, credentials] = await Promise.all([readSettings(system), readCredentials(system)]);
   const http = system.httpsClient(credentials);
   const own = ownAddress(settings);
@@ -36,6 +35,10 @@ export async function openClusterAccess(
     replicas: new Replicas(system, await LocalStore.open(system, leasePaths.data), http, peers),
     standbys: settings.voters
       .filter(({address, runsSlurmctld}) => runsSlurmctld && address !== own)
-      .map(({host, address}) => ({host, findUnreachable: unreachableFromStandby(http, address)})),
+      .map(({host, address}) => ({
+        host,
+        member: connectEtcd(system, http, [address]),
+        findUnreachable: unreachableFromStandby(http, address),
+      })),
   };
 }

@@ -5,7 +5,6 @@ import {type DrillReport, worstRto} from '../../../src/base/core/drill/report.ts
 import {drillsOn} from '../../long/support/drill-runs.ts';
 import {gatherActiveRoles} from '../support/active-roles.ts';
 import {type DeployedLab, deployedLab} from '../support/deployed-lab.ts';
-import {on} from '../support/run-on.ts';
 
 let world: DeployedLab;
 const {untilWell, run} = drillsOn(() => world.config);
@@ -18,14 +17,6 @@ beforeAll(async () => {
 afterAll(async () => {
   for (const {name, power} of await world.lab.status()) if (power !== 'on') await world.lab.poweron(name);
 });
-
-async function makeEtcdLeader(host: string) {
-  const controllers = (await world.lab.state()).machines.filter(({name}) => name.startsWith('server'));
-  const endpoints = controllers.map(({address}) => `https://${address}:5012`).join(',');
-  const etcdctl = `ETCDCTL_API=3 etcdctl --endpoints ${endpoints} --cacert ca.crt --cert host.crt --key host.key`;
-  const id = `$(${etcdctl} member list | grep " ${host}," | cut -d, -f1)`;
-  await on(world.lab, host, `cd /etc/hpcha-slurm && ${etcdctl} move-leader ${id}`);
-}
 
 /** A service that never came back counts as infinitely slow. */
 function downtimesOf(reports: readonly DrillReport[], name: string) {
@@ -41,7 +32,7 @@ it('the median of five failures meets each target, and no acknowledged Galera or
     // This also clears the record of VIP moves, after which a drill would be refused.
     await deployedLab();
     // The drill powers off the owner of the VIP.
-    await makeEtcdLeader(await gatherActiveRoles(world.config));
+    await gatherActiveRoles(world.config);
     await untilWell();
     const report = await run('D14');
     const figures = report.services.map(

@@ -68,9 +68,24 @@ export class Etcd {
   }
 
   #tryRequest(request: Request): boolean {
-    const response = request.call === 'lease/keepalive' ? this.#renew(request) : this.#apply(request);
+    const response = this.#responseTo(request);
     if (response !== null) request.respond(response);
     return response !== null;
+  }
+
+  #responseTo(request: Request): HttpResponse | null {
+    const {call, host, process, body} = request;
+    if (call === 'lease/keepalive') return this.#renew(request);
+    if (!call.startsWith('maintenance/')) return this.#apply(request);
+    if (!process.isRunning) return null;
+    const leader = this.#leaderFor(host)?.host;
+    if (call === 'maintenance/status') return jsonResponse({header: {member_id: host.name}, leader: leader?.name});
+    if (leader !== host) return jsonResponse({error: 'etcdserver: not leader'}, 400);
+    const target = this.#world.hosts.find(({name}) => name === JSON.parse(body).targetID);
+    if (!this.#hasMajority(target) || !this.#world.network.areLinked(host, target)) return null;
+    this.#leaderships = this.#leaderships.filter((each) => each.host !== host);
+    this.#promote(target);
+    return jsonResponse({});
   }
 
   #apply({host, call, body}: Request): HttpResponse | null {
@@ -155,10 +170,12 @@ export class Etcd {
   }
 
   #elect(): void {
-    const {hosts, random, scheduler} = this.#world;
-    const candidates = hosts.filter((host) => this.#hasMajority(host));
-    if (candidates.length === 0) return;
-    const host = random.pick(candidates);
+    const candidates = this.#world.hosts.filter((host) => this.#hasMajority(host));
+    if (candidates.length > 0) this.#promote(this.#world.random.pick(candidates));
+  }
+
+  #promote(host: Host): void {
+    const {random, scheduler} = this.#world;
     const deadlines = new Map([...this.#data.leases].map(([id, ttl]) => [id, host.now() + ttl * 1000 + electionMs]));
     this.#newest = {host, process: host.etcd, deadlines, patienceMs: electionMs, wasStuck: false};
     this.#leaderships = [...this.#leaderships.filter((each) => each.host !== host), this.#newest];

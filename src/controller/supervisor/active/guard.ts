@@ -8,11 +8,13 @@ import {nameSuccessor, readLeaseRecords} from '../lease/records.ts';
 import {errorText, repeatUntil} from '../runtime.ts';
 import {unreachableFromHere} from '../slurmd-reach.ts';
 import type {System} from '../system/system.ts';
+import {releaseAbandonedAllocations} from './abandoned-allocations.ts';
 import {accountingCheckMs, createAccountingGuard, hasQueuedRecords} from './accounting-connection.ts';
 import {createStandbyComparison, type Successor} from './better-standby.ts';
 import {recordClosedPartitions} from './closed-partitions.ts';
 import {refreshDaemonConf} from './daemon-conf.ts';
 import {undrainAfterDuplicateLaunch} from './duplicate-launch.ts';
+import {createLeadershipMover} from './etcd-leadership.ts';
 import type {NetworkGate} from './network-gate.ts';
 import {sweepNodes} from './node-sweep.ts';
 import {readRegistration} from './registration.ts';
@@ -100,7 +102,9 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
     guardAccounting(hasQueuedRecords(statistics)),
   );
   const isAccountingCurrent = (): boolean => statistics !== '' && !hasQueuedRecords(statistics);
-  if (!context.followsOrderlyStop && slurmValue(slurmGlobals(conf), 'AccountingStorageHost') !== undefined)
+  const hasAccounting = slurmValue(slurmGlobals(conf), 'AccountingStorageHost') !== undefined;
+  if (hasAccounting) void releaseAbandonedAllocations(system, settings, ended.signal);
+  if (hasAccounting && !context.followsOrderlyStop)
     closeRunawayJobsTwice(system, settings, isAccountingCurrent, ended.signal).catch((thrown: unknown) =>
       system.log(`cannot close the runaway jobs: ${errorText(thrown)}`),
     );
@@ -126,6 +130,7 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
     confChangedAt = ctimeMs;
   });
   void repeat('announce the term to the compute nodes', 60_000, gate.announceTerm);
+  void repeat('move the leadership of etcd', 3000, createLeadershipMover(system, context.ownMember, context.standbys));
   registration.beginTerm();
   void repeat('check the registration with slurmdbd', 10_000, async () => {
     const found = await readRegistration(system, settings, clusterName);

@@ -28,6 +28,10 @@ export type Etcd = {
   renewLease(leaseId: string): Promise<boolean>;
   /** Also resolves where the lease has already ended. */
   revokeLease(leaseId: string): Promise<void>;
+  /** What the member that responds knows. This call alone needs no majority. */
+  status(): Promise<{readonly memberId: string; readonly leaderId: string | null}>;
+  /** Only the leader accepts this. */
+  transferLeadership(memberId: string): Promise<void>;
 };
 
 type RangeResponse = {readonly kvs?: readonly {key: string; value?: string; mod_revision: string; lease?: string}[]};
@@ -137,6 +141,13 @@ export function connectEtcd(system: System, http: HttpClient, addresses: readonl
       await call('kv/lease/revoke', {ID: leaseId}).catch((thrown: unknown) => {
         if (!errorText(thrown).includes('lease not found')) throw thrown;
       });
+    },
+    async status() {
+      const {header, leader} = await call<{header: {member_id: string}; leader?: string}>('maintenance/status', {});
+      return {memberId: header.member_id, leaderId: leader ?? null};
+    },
+    async transferLeadership(memberId) {
+      await call('maintenance/transfer-leadership', {targetID: memberId});
     },
   };
 }
