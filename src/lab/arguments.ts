@@ -43,7 +43,7 @@ export type ParsedCall = {
   readonly flags: ReadonlySet<Flag>;
 };
 
-const FLAGS = ['wipe', 'orderly', 'json', 'install-host-packages', 'dry-run'] as const;
+const FLAGS = ['wipe', 'orderly', 'json', 'install-host-packages', 'dry-run', 'rebooted'] as const;
 export type Flag = (typeof FLAGS)[number];
 const CHAOS_VALUES = ['seed', 'minutes', 'scenario', 'only', 'program'] as const;
 const VALUES = [
@@ -70,7 +70,8 @@ const ALLOWED: Readonly<Record<Command, readonly string[]>> = {
   config: ['format'],
   ssh: [],
   poweroff: [],
-  poweron: [],
+  // Only programs/lab/watch-reboot.sh passes this flag.
+  poweron: ['rebooted'],
   cut: [],
   mend: [],
   save: ['orderly'],

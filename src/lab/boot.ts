@@ -1,16 +1,17 @@
 // Boots a lab host from its disk and waits until it is reachable.
 
 import {spawn} from 'node:child_process';
-import {mkdir, open, readFile} from 'node:fs/promises';
+import {mkdir, open, readFile, writeFile} from 'node:fs/promises';
+import {uptime} from 'node:os';
 import {join} from 'node:path';
 import {HpchaError} from '../base/core/error.ts';
 import {hierarchies, hostCgroups, makeCgroups} from './cgroups.ts';
 import {hostOf, inHost, isOn, type LabContext, pathsOfHost, withoutProcesses} from './context.ts';
 import {syncDisk} from './control-disk.ts';
 import {checkDisk, makeDisk} from './disk.ts';
-import {findLeader, identifyProcess, isRunning} from './host-process.ts';
+import {findChild, findLeader, identifyProcess, isRunning, type ProcessIdentity} from './host-process.ts';
 import {makeIdentity} from './identity.ts';
-import {dataOf, launcherArgv, launcherEnv} from './launcher.ts';
+import {dataOf, type LauncherInput, launcherArgv, launcherEnv, withRebootWatch} from './launcher.ts';
 import {fileExists} from './missing.ts';
 import {currentMounts} from './mounts.ts';
 import type {HostPaths} from './naming.ts';
@@ -32,7 +33,11 @@ const BANNER_MS = 5000;
  * Boots a host and waits until its sshd responds. Does nothing if the host is already running. With `awaitsUnits` it
  * also waits up to a minute for systemd to finish booting.
  */
-export async function powerOn(context: LabContext, name: string, {awaitsUnits = true} = {}): Promise<void> {
+export async function powerOn(
+  context: LabContext,
+  name: string,
+  {awaitsUnits = true, isReboot = false} = {},
+): Promise<void> {
   const host = hostOf(context, name);
   if (await isOn(host)) return;
   const paths = pathsOfHost(context, host);
@@ -43,6 +48,7 @@ export async function powerOn(context: LabContext, name: string, {awaitsUnits = 
   const {index, traits = []} = context.store.get();
   await makeIdentity(context.paths, host, paths, traits);
   await makeCgroups(mounted, groups);
+  if (!isReboot) await writeFile(paths.console, '', {mode: 0o600});
   if (host.vm === true) {
     if (!(await fileExists(paths.image))) await makeVmImage(context, host, paths);
     await plugInVm(index, paths, {up: host.link === 'up'});
@@ -50,10 +56,17 @@ export async function powerOn(context: LabContext, name: string, {awaitsUnits = 
   }
   const isFirstBoot = await prepareDisk(context, paths);
   await plugIn(index, host, paths, {up: host.link === 'up', address: !traits.includes('networkd')});
-  await launch(context, name, paths, containerArgv(context, name, paths, groups));
+  // Slurm takes a reboot for complete only when the node's uptime has started again.
+  const bootedAt = isReboot && (await fileExists('/proc/self/ns/time')) ? Math.floor(uptime()) : undefined;
+  await launch(context, name, paths, containerArgv(context, name, paths, {groups, bootedAt}));
   if (awaitsUnits && host.link === 'up') await awaitUnits(context, name);
   // The first boot writes the machine ID and firewall rules, which must survive a power failure.
   if (isFirstBoot) await syncDisk(hostOf(context, name), paths);
+}
+
+/** Boots a container that has asked for a reboot, unless it was powered off meanwhile. A virtual machine resets itself. */
+export async function finishReboot(context: LabContext, name: string): Promise<void> {
+  if (hostOf(context, name).power === 'on') await powerOn(context, name, {awaitsUnits: false, isReboot: true});
 }
 
 /** Returns whether the disk is new. */
@@ -79,20 +92,21 @@ function containerArgv(
   context: LabContext,
   name: string,
   locations: HostPaths,
-  groups: readonly string[],
+  boot: Pick<LauncherInput, 'groups' | 'bootedAt'>,
 ): readonly string[] {
   const {paths, store} = context;
-  return launcherArgv({
+  const launcher = launcherArgv({
     places: locations,
     base: join(paths.root.base, store.get().base),
     operatorPassword: paths.operatorPassword,
-    groups,
+    ...boot,
     nspawn: nspawnArgv(context, name, locations),
   });
+  return withRebootWatch({labDirectory: paths.root.dir, lab: store.get().name, host: name}, launcher);
 }
 
 async function launch(context: LabContext, name: string, locations: HostPaths, argv: readonly string[]): Promise<void> {
-  const log = await open(locations.console, 'w', 0o600);
+  const log = await open(locations.console, 'a', 0o600);
   const [file = 'unshare', ...args] = argv;
   const child = spawn(file, args, {
     detached: true,
@@ -106,11 +120,20 @@ async function launch(context: LabContext, name: string, locations: HostPaths, a
   });
   child.unref();
   await log.close();
-  const pid = await spawned;
-  const nspawn = await identifyProcess(pid);
+  const started = await identifyProcess(await spawned);
+  const nspawn = hostOf(context, name).vm === true ? started : await launcherBelow(started, name);
   if (nspawn === undefined) throw await bootFailure(name, locations);
   await context.store.changeHost(name, (old) => ({...old, nspawn}));
-  await awaitBoot(context, name, locations, pid);
+  await awaitBoot(context, name, locations, nspawn.pid);
+}
+
+/** Resolves to undefined if the launcher has already exited. */
+async function launcherBelow(watch: ProcessIdentity | undefined, where: string): Promise<ProcessIdentity | undefined> {
+  if (watch === undefined) return undefined;
+  const isDecided = async (): Promise<boolean> =>
+    (await findChild(watch.pid)) !== undefined || !(await isRunning(watch));
+  await waitUntil(isDecided, {what: 'the launcher to start', where, timeoutMs: BOOT_MS, everyMs: 20});
+  return findChild(watch.pid);
 }
 
 async function awaitBoot(context: LabContext, name: string, paths: HostPaths, nspawn: number): Promise<void> {

@@ -1,6 +1,6 @@
 // The API that tests, drills and commands use to control a lab: power, links, ssh and saves.
 
-import {powerOn} from './boot.ts';
+import {finishReboot, powerOn} from './boot.ts';
 import {hostOf, isOn, type LabContext, labContext, pathsOfHost} from './context.ts';
 import {withLock} from './file-lock.ts';
 import {portState, setPort} from './network.ts';
@@ -32,6 +32,7 @@ export type Lab = {
   /** Simulates a power failure, which loses unsynced data. `onCut` is called when the hosts have left the network. */
   readonly poweroff: (hosts: string | readonly string[], onCut?: () => void) => Promise<void>;
   readonly poweron: (hostName: string) => Promise<void>;
+  readonly finishReboot: (hostName: string) => Promise<void>;
   readonly cut: (hostName: string) => Promise<void>;
   readonly mend: (hostName: string) => Promise<void>;
   readonly save: (tag: string, orderly?: boolean) => Promise<void>;
@@ -69,6 +70,7 @@ export async function openLab(name: string, options: OpenOptions = {}): Promise<
     status: async () => labStatus(await labContext(root, name)),
     poweroff: (hosts, onCut) => locked((context) => powerOffAll(context, [hosts].flat(), onCut)),
     poweron: (hostName) => locked((context) => powerOn(context, hostName)),
+    finishReboot: (hostName) => locked((context) => finishReboot(context, hostName)),
     cut: (hostName) => locked((context) => setLink(context, hostName, 'cut')),
     mend: (hostName) => locked((context) => setLink(context, hostName, 'up')),
     save: (tag, orderly = false) => locked((context) => saveLab(context, tag, orderly, progress)),

@@ -66,6 +66,14 @@ async function allPids(): Promise<readonly number[]> {
   return (await readdir('/proc')).filter((name) => /^\d+$/.test(name)).map(Number);
 }
 
+export async function findChild(parent: number): Promise<ProcessIdentity | undefined> {
+  for (const pid of await allPids()) {
+    const stat = await readStat(pid);
+    if (stat?.ppid === parent) return {pid, start: stat.start};
+  }
+  return undefined;
+}
+
 /** Finds the host's PID 1: the child of this nspawn process whose innermost PID is 1 (NSpid, proc(5)). */
 export async function findLeader(nspawn: number): Promise<ProcessIdentity | undefined> {
   for (const pid of await allPids()) {

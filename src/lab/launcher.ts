@@ -1,6 +1,8 @@
 // The process that sets up a host's cgroups, mount namespace and disk, and then becomes its systemd-nspawn.
 
 import {join} from 'node:path';
+import {isSea} from 'node:sea';
+import {fileURLToPath} from 'node:url';
 import {programText} from '../assets.ts';
 import {DISK_OPTIONS} from './disk.ts';
 import type {HostPaths} from './naming.ts';
@@ -11,6 +13,8 @@ export type LauncherInput = {
   readonly operatorPassword: string;
   readonly groups: readonly string[];
   readonly nspawn: readonly string[];
+  /** The host's uptime is that of the local machine minus these seconds. */
+  readonly bootedAt?: number | undefined;
 };
 
 const SCRIPT = programText('lab/boot.sh');
@@ -23,12 +27,44 @@ const SCRIPT = programText('lab/boot.sh');
  * Propagation is `slave`, so that the unmount of a deleted network namespace still reaches the launcher.
  */
 export function launcherArgv(input: LauncherInput): readonly string[] {
-  const {places} = input;
+  const {places, bootedAt} = input;
+  const ownUptime = bootedAt === undefined ? [] : ['--time', `--boottime=-${bootedAt}`];
   return [
-    ...['unshare', '--mount', '--propagation', 'slave', '--', 'sh', '-c', SCRIPT, 'sh', ...input.groups, '--'],
+    ...[
+      'unshare',
+      ...ownUptime,
+      '--mount',
+      '--propagation',
+      'slave',
+      '--',
+      'sh',
+      '-c',
+      SCRIPT,
+      'sh',
+      ...input.groups,
+      '--',
+    ],
     ...[places.image, places.disk, places.root, input.base, places.identity, input.operatorPassword, DISK_OPTIONS],
     ...input.nspawn,
   ];
+}
+
+type RebootTarget = {readonly labDirectory: string; readonly lab: string; readonly host: string};
+
+/** Runs `launcher` as the only child of a process that boots the host again after a reboot. */
+export function withRebootWatch(
+  {labDirectory, lab, host}: RebootTarget,
+  launcher: readonly string[],
+): readonly string[] {
+  const watch = ['sh', '-c', programText('lab/watch-reboot.sh'), 'sh'];
+  return [...watch, process.execPath, ownEntry(), labDirectory, lab, host, ...launcher];
+}
+
+/** The file with which the runtime starts this program. A test imports the source, and has another main file. */
+function ownEntry(): string {
+  if (isSea()) return '';
+  const source = import.meta.url;
+  return source?.endsWith('.ts') ? fileURLToPath(new URL('../main.ts', source)) : (process.argv[1] ?? '');
 }
 
 /** Disables nspawn's lock file beside the root, and makes /proc/sys/net writable as on a real controller. */

@@ -26,7 +26,7 @@ export const SUBCOMMANDS: Readonly<Record<Command, Subcommand>> = {
   config,
   ssh,
   poweroff,
-  poweron: (call) => onHost(call, 'poweron', 'powered on'),
+  poweron: (call) => onHost(call, call.flags.has('rebooted') ? 'finishReboot' : 'poweron', 'powered on'),
   cut: (call) => onHost(call, 'cut', 'disconnected'),
   mend: (call) => onHost(call, 'mend', 'reconnected'),
   save: (call) => onTag(call, 'save'),
@@ -119,7 +119,11 @@ async function poweroff(call: LabCall): Promise<number> {
   return 0;
 }
 
-async function onHost(call: LabCall, action: 'poweron' | 'cut' | 'mend', done: string): Promise<number> {
+async function onHost(
+  call: LabCall,
+  action: 'poweron' | 'finishReboot' | 'cut' | 'mend',
+  done: string,
+): Promise<number> {
   assertRootOnLinux();
   const lab = await openLab(call.name, call.signal === undefined ? {} : {signal: call.signal});
   const [hostName = ''] = call.words;

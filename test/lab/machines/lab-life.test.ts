@@ -139,6 +139,19 @@ describe('power', () => {
     }
   });
 
+  it('returns after each reboot with an empty /run, a new uptime and no address of the last boot', async () => {
+    const afterBoot = 'test ! -e /run/before && ! ip address show | grep -q 10.99.0.1 && cut -d. -f1 /proc/uptime';
+    for (let boots = 0; boots < 2; boots += 1) {
+      const startedAt = Date.now();
+      await onServer1(
+        'touch /run/before; ip address add 10.99.0.1/32 dev lo; systemd-run --on-active=1 systemctl reboot',
+      );
+      await expect.poll(async () => (await lab.ssh('server1', afterBoot)).exitCode, {timeout: 120_000}).toBe(0);
+      expect(Number(await onServer1(afterBoot))).toBeLessThan((Date.now() - startedAt) / 1000 + 1);
+      expect((await lab.status())[0]).toMatchObject({name: 'server1', power: 'on'});
+    }
+  }, 300_000);
+
   it('on for a running host and off for a stopped host change nothing', async () => {
     const before = (await lab.status()).find((machine) => machine.name === 'server1')?.leader;
     await lab.poweron('server1');
