@@ -14,7 +14,7 @@ import {render} from '../render.ts';
 import {step} from '../step.ts';
 import {scriptsDirectory, systemdDirectory} from '../web/paths.ts';
 import {writeCheckUnit} from './deploy-write-check.ts';
-import {restoreStoreCommand, scriptFile} from './repair-program.ts';
+import {restoreHandlesCommand, restoreStoreCommand, scriptFile} from './repair-program.ts';
 import {brickOwners} from './volume-shape.ts';
 
 const gateScript = `${scriptsDirectory}/gluster-brick-gate`;
@@ -93,7 +93,11 @@ function files(config: ClusterConfig): readonly RootFile[] {
     }),
     unit(markUnit, 'mark.service', {mark: [...gateCommand('mark', config), helper('hold-brick')].join(' ')}),
     unit('glusterd.service.d/hpcha-gate.conf', 'glusterd-gate.conf', {}),
-    unit(settleUnit, 'settle.service', {unsettledFile, command: helper('settle-bricks')}),
+    unit(settleUnit, 'settle.service', {
+      unsettledFile,
+      restoreHandles: [...restoreHandlesCommand(config), 'all'].join(' '),
+      command: helper('settle-bricks'),
+    }),
     unit(compareUnit, 'compare.service', {command: helper('compare-bricks')}),
     unit(compareTimer, 'compare.timer', {}),
   ];

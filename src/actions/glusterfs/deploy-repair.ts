@@ -15,8 +15,10 @@ import {gateCommand, hasReplicatedBrick, settleUnit} from './deploy-comparison.t
 import {writeCheckUnit} from './deploy-write-check.ts';
 import {
   guardScript,
+  handlesScript,
   repairArguments,
   repairProgramText,
+  restoreHandlesCommand,
   restoreStoreCommand,
   saveStoreCommand,
   scriptFile,
@@ -26,7 +28,6 @@ import {brickOwners} from './volume-shape.ts';
 const mark = 'hpcha-gluster-repair';
 const unit = 'hpcha-gluster-repair.service';
 const repairScript = '/usr/local/lib/hpcha/gluster-repair';
-const handlesScript = '/usr/local/lib/hpcha/gluster-restore-handles';
 const wakeScript = '/usr/local/lib/hpcha/gluster-wake-removals';
 const spaceScript = '/usr/local/lib/hpcha/gluster-watch-space';
 const loopScript = '/usr/local/lib/hpcha/gluster-repair-loop';
@@ -42,10 +43,10 @@ export function storeGuardSteps(stage: string, on: HostName): readonly Step[] {
 }
 
 export function repairSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
-  const {replica_count, volume_name, mount_point, brick_path} = config.storage.gluster;
+  const {replica_count, volume_name, brick_path} = config.storage.gluster;
   const isReplicated = replica_count > 1;
   const stallSeconds = Math.ceil(config.thresholds.heal_pending_warning_minutes * 60);
-  const restoreHandles = [handlesScript, mount_point, brick_path];
+  const restoreHandles = restoreHandlesCommand(config);
   const loop = render('glusterfs/repair-loop.sh', {
     saveStore: saveStoreCommand,
     flush: hasReplicatedBrick(on, config) ? gateCommand('flush', config) : [],

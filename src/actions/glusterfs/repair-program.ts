@@ -18,6 +18,12 @@ const storeAndBackup = ['/var/lib/glusterd', '/var/lib/hpcha/glusterd-store.tar'
 export const saveStoreCommand = [guardScript, 'save', ...storeAndBackup];
 export const restoreStoreCommand = [guardScript, 'restore', ...storeAndBackup];
 
+export const handlesScript = '/usr/local/lib/hpcha/gluster-restore-handles';
+
+export function restoreHandlesCommand({storage}: ClusterConfig): readonly string[] {
+  return [handlesScript, storage.gluster.mount_point, storage.gluster.brick_path];
+}
+
 export function scriptFile(shell: 'sh' | 'bash', text: string): string {
   return `#!/bin/${shell}\n# Written by hpcha-tui.\n${text}\n`;
 }

@@ -2,6 +2,7 @@
 
 import type {Stats} from 'node:fs';
 import {lstat, readdir} from 'node:fs/promises';
+import {systemCode} from '../../base/core/system-code.ts';
 import type {Brick} from './replica-set.ts';
 
 /** A brick, and the directory in which its files can be read here. */
@@ -46,7 +47,7 @@ export async function unlessAbsent<T>(attempt: Promise<T>): Promise<T | undefine
   try {
     return await attempt;
   } catch (thrown) {
-    if (thrown instanceof Error && 'code' in thrown && absentCodes.includes(thrown.code)) return undefined;
+    if (absentCodes.includes(systemCode(thrown))) return undefined;
     throw thrown;
   }
 }
