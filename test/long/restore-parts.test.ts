@@ -67,6 +67,14 @@ it('restores a file, a database, Redis and Slurm separately', async () => {
   expect(await site.on('server2', 'cat /mnt/glusterfs/논문/*.before-*')).toContain('spoilt');
 });
 
+it('restores a deleted file from the last snapshot that has it', async () => {
+  await site.on('server3', `rm '${file}'`);
+  await site.run('backup');
+  expect(await site.run(`restore --path ${file}`)).toMatch(/whole +7 B/);
+  expect(await site.on('server2', `cat '${file}'`)).toContain('thesis');
+  expect((await site.attempt('restore --path /mnt/glusterfs/never-there')).exitCode).toBe(77);
+});
+
 it('loses nothing by a full disk or a cut connection', async () => {
   const state = async () => [await everything(), await site.on('server1', '/usr/local/lib/hpcha/archive list')];
   const before = await state();

@@ -67,6 +67,20 @@ export const backupRecords = defineFindings({
       '표에 백업이 있으면 그중에서 고르십시오. 직접 복사해 둔 백업은 --host도 함께 지정하면 찾습니다.',
     ],
   }),
+  RestorePathInNoSnapshot: refusal({
+    en: [
+      'No snapshot has {path} (snapshots searched: {count}).',
+      'Check the spelling. The path must not lead through a symbolic link.',
+    ],
+    ko: [
+      '{path}이(가) 들어 있는 스냅샷이 없습니다(검색한 스냅샷: {count}개).',
+      '철자를 확인하십시오. 경로에 심볼릭 링크가 있으면 안 됩니다.',
+    ],
+  }),
+  RestorePathNotInSnapshot: refusal({
+    en: ['Snapshot {id} does not have {path}.', 'Omit --from to search all snapshots.'],
+    ko: ['스냅샷 {id}에는 {path}이(가) 없습니다.', '--from을 빼면 모든 스냅샷을 검색합니다.'],
+  }),
   RestoreNotBare: refusal({
     en: [
       'These hosts already have a database or a volume, so a full restore is not possible.',

@@ -2,9 +2,10 @@
 
 import {posix} from 'node:path';
 import type {ActionInput} from '../../base/core/action-form.ts';
+import type {Finding} from '../../base/core/finding.ts';
 import type {Text} from '../../base/core/message.ts';
 import type {EvidenceTable, PlanResult} from '../../base/core/plan.ts';
-import {findSnapshot, type ResticListing} from '../../base/core/restic-snapshot.ts';
+import {findSnapshot, newestWithEntry, type ResticListing} from '../../base/core/restic-snapshot.ts';
 import type {HostName} from '../../base/core/service.ts';
 import {t} from '../../base/text/phrases.ts';
 import {hasSlurmLease} from '../../engine/config/hosts.ts';
@@ -14,6 +15,7 @@ import type {ActionContext} from '../action.ts';
 import {exitsZero, runAlways} from '../command-operations.ts';
 import {inputError} from '../input-validation.ts';
 import {backupDirectory} from '../mariadb/backup-files.ts';
+import {backupFinding} from '../mariadb/backup-steps.ts';
 import {fetchedBackup, planRestore} from '../mariadb/restore.ts';
 import {type HostStep, inSequence, noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {controllerSteps} from '../slurm/deploy-daemons.ts';
@@ -23,7 +25,7 @@ import {slurmPaths} from '../slurm/paths.ts';
 import {stopSlurmControllers} from '../slurm/stop.ts';
 import {checkRepository, chooseSnapshotHost, chooseSnapshotHostWithDatabase, snapshotTimeoutMs} from './backup.ts';
 import {archiveProgram} from './deploy.ts';
-import {snapshotTable} from './snapshot-table.ts';
+import {snapshotTable, versionTable} from './snapshot-table.ts';
 
 export type Context = ActionContext<ActionInput>;
 
@@ -56,14 +58,24 @@ function chooseSnapshot(from: string, listing: ResticListing | undefined): Chose
   if (listing.kind === 'unreadable')
     return {...asGiven, evidence: {head: [t('The snapshots could not be listed.')], rows: [[listing.why]]}};
   const {oldestFirst} = listing;
-  const chosen = findSnapshot(oldestFirst, from);
+  const holder = newestWithEntry(oldestFirst);
+  const chosen = holder ?? findSnapshot(oldestFirst, from);
   if (chosen === undefined) return {...asGiven, evidence: snapshotTable(oldestFirst)};
   return {
     id: chosen.id,
     name: t('snapshot {id} of {time}', {id: chosen.id, time: chosen.time}),
     // The newer snapshots are shown, because the operator may prefer one of them.
-    evidence: snapshotTable(oldestFirst.slice(oldestFirst.indexOf(chosen))),
+    evidence: holder ? versionTable(oldestFirst) : snapshotTable(oldestFirst.slice(oldestFirst.indexOf(chosen))),
   };
+}
+
+/** Returns a refusal only if snapshots were searched for the path, and none of them has it. */
+function missingPathRefusal(path: string, from: string, listing: ResticListing | undefined): Finding | undefined {
+  const searched = listing?.kind === 'listed' ? listing.oldestFirst.filter(({entry}) => entry !== undefined) : [];
+  if (searched.length === 0 || newestWithEntry(searched) !== undefined) return undefined;
+  return from === 'latest'
+    ? backupFinding('RestorePathInNoSnapshot', 'critical', {path, count: searched.length})
+    : backupFinding('RestorePathNotInSnapshot', 'critical', {path, id: from});
 }
 
 /** The caller has validated `database`. */
@@ -83,6 +95,8 @@ export function planRestoreFromSnapshot(context: Context, database: string | und
   const needsDatabase = path === undefined && service !== 'redis';
   const on = needsDatabase ? chooseSnapshotHostWithDatabase(context) : chooseSnapshotHost(context);
   if (typeof on !== 'string') return {kind: 'refusal', findings: on};
+  const missing = path === undefined ? undefined : missingPathRefusal(path, from, snapshot.resticListing);
+  if (missing !== undefined) return {kind: 'refusal', findings: [missing]};
   const {id: snapshotId, name, evidence} = chooseSnapshot(from, snapshot.resticListing);
   const what = path ?? database ?? service;
   const archiveStage = (id: string, title: Text, ...args: readonly string[]): PlanFragment =>

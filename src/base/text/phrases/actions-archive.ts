@@ -11,6 +11,8 @@ export const actionsArchivePhrases = definePhrases(() => ({
   'The snapshots could not be listed.': '스냅샷 목록을 읽지 못했습니다.',
   snapshot: '스냅샷',
   time: '시각',
+  'file size': '파일 크기',
+  modified: '수정 시각',
   content: '내용',
   whole: '전체',
   partial: '일부 누락',
