@@ -84,37 +84,47 @@ sample_nameless_handles() {
 
 # Sets has_all_bricks and is_healing, and writes the entries that wait to be healed to $work/pending.
 read_pending() {
-  gluster_cli volume heal "$volume" info >"$work/heal-info" 2>&1 ||
+  local began status=0
+  began=$(uptime_seconds)
+  gluster_cli volume heal "$volume" info >"$work/heal-info" 2>&1 || status=$?
+  echo "$(uptime_seconds) $(($(uptime_seconds) - began)) $backlog" >"$work/listing"
+  [ "$status" = 0 ] ||
     fail "gluster volume heal $volume info failed on $host: $(tail -n 1 "$work/heal-info")"
   has_all_bricks=false is_healing=false
   [ "$(grep -c '^Status: Connected$' "$work/heal-info")" != "$brick_count" ] || has_all_bricks=true
   ! grep -q ' - Possibly undergoing heal *$' "$work/heal-info" || is_healing=true
   sed -nE '/^(\/|<gfid:)/{s/ - (Is in split-brain|Possibly undergoing heal) *$//; s/ $//; p}' "$work/heal-info" |
     sort -u >"$work/pending"
-  [ ! -e "$work/backlog" ] || sed -i "s/ .*/ $(uptime_seconds)/" "$work/backlog"
 }
 
-# A listing examines every entry on all bricks, and slows self-heal about tenfold. So a large backlog is only counted,
-# until its count has not changed for $1 seconds since the last listing. Sets backlog and has_all_bricks.
+# A listing examines every entry on all bricks, and slows self-heal about tenfold. So the entries are only counted:
+# - while their count falls, and for a second per ten entries after that, but at most $1 seconds;
+# - until ten times as long has passed as a listing would take now. Its time is judged by the last one, and is taken to
+#   be at most a second per entry, so that one listing that hung does not delay the repair for long.
+# Fewer than ten entries are always listed. Sets backlog, has_progress and has_all_bricks.
 skips_listing() {
-  local counts before=0 since=0
+  local counts now before=-1 fell_at=0 listed_at=0 took=0 listed=0 pause
   counts=$(gluster_cli volume heal "$volume" statistics heal-count 2>&1)
   # The command fails while another one holds the pool's lock.
   backlog=$({
     sed -n 's/^Number of entries: \([0-9]*\)$/\1/p' <<<"$counts"
     find "$own_brick/.glusterfs/indices/xattrop" -type f ! -name 'xattrop-*' -printf x 2>/dev/null | wc -c
   } | sort -n | tail -n 1)
-  [ "$backlog" -ge 1000 ] || { rm -f "$work/backlog" && return 1; }
-  has_all_bricks=false
+  has_all_bricks=false has_progress=false now=$(uptime_seconds)
   [[ $counts != *'Number of entries'* || $counts == *'not connected'* ]] || has_all_bricks=true
-  [ ! -e "$work/backlog" ] || read -r before since <"$work/backlog"
-  has_progress=false
-  if [ "$backlog" != "$before" ]; then
-    has_progress=true since=$(uptime_seconds)
-    echo "$backlog $since" >"$work/backlog"
-    rm -f "$work/previous" "$work/lasting" "$work/stalled"
+  [ ! -e "$work/backlog" ] || read -r before fell_at <"$work/backlog"
+  [ ! -e "$work/listing" ] || read -r listed_at took listed <"$work/listing"
+  ((backlog == before)) || has_progress=true
+  if ((before < 0 || backlog < before)); then
+    fell_at=$now
+    rm -f "$work/stalled"
   fi
-  [ $(($(uptime_seconds) - since)) -lt "$1" ]
+  echo "$backlog $fell_at" >"$work/backlog"
+  ((now - fell_at < backlog / 10 && now - fell_at < $1)) && return
+  pause=$((10 * took * (backlog + 1) / (listed + 1)))
+  # An operator who waits for a heal must learn in time that it has stalled.
+  [ "$verb" = check ] || ((pause < $1)) || pause=$1
+  ((now - listed_at < pause && backlog >= 10 && now - listed_at < 10 * backlog))
 }
 
 # Paths for which this controller's mount has answered EIO lately, and still does.
@@ -246,7 +256,7 @@ check() {
   answer_scan_requests
   if ! has_indexed_entries && [ ! -s "$state/suspects" ] && [ ! -s "$state/unreadable" ] &&
     [ "$(find_logged_eio | wc -c)" = 0 ]; then
-    rm -f "$work/previous" "$work/lasting"
+    rm -f "$work/previous" "$work/lasting" "$work/backlog" "$work/listing"
     report_counts 0
     return
   fi

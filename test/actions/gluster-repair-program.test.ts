@@ -83,18 +83,43 @@ it('a check counts a pending entry as stalled only after the given time without 
   expect(['600', '600', '600', '0'].map(stalled)).toEqual(['0', '0', '0', '1']);
 });
 
-it('a check lists a large backlog only after its count has stopped changing', () => {
-  const listingsAfter = (count: number, stallSeconds: string): number => {
+describe('a check lists the pending entries', () => {
+  const listingsAfter = (count: number, stallSeconds = '600'): number => {
     writeFileSync(join(root, 'counts'), `Number of entries: 0\nNumber of entries: ${count}\n`);
     writeFileSync(join(root, 'state/suspects'), '/\0');
     expect(run('check', stallSeconds).status).toBe(0);
     return readFileSync(join(root, 'listings')).length;
   };
-  mkdirSync(join(root, 'state'));
-  writeFileSync(join(root, 'listings'), '');
-  expect([listingsAfter(12_000, '600'), listingsAfter(11_000, '600'), listingsAfter(11_000, '600')]).toEqual([0, 0, 0]);
-  expect(listingsAfter(11_000, '0')).toBe(1);
-  expect(listingsAfter(999, '600')).toBe(2);
+
+  /** The clock of the script is the host's uptime. */
+  const setClock = (seconds: number) => writeFileSync(join(root, 'uptime'), `${seconds}\n`);
+
+  beforeEach(() => {
+    mkdirSync(join(root, 'state'));
+    writeFileSync(join(root, 'listings'), '');
+    writeFileSync(join(root, 'bin/cut'), '#!/bin/sh\ncat "$ROOT/uptime"\n', {mode: 0o755});
+    setClock(1000);
+  });
+
+  it('not while their count falls, and then the later the more there are', () => {
+    expect([listingsAfter(12_000), listingsAfter(490)]).toEqual([0, 0]);
+    setClock(1048);
+    expect(listingsAfter(490)).toBe(0);
+    setClock(1049);
+    expect([listingsAfter(491), listingsAfter(9)]).toEqual([1, 2]);
+  });
+
+  it('for at most a tenth of the time, but immediately when few are left', () => {
+    const slow = `case "$*" in *heal*' info') echo $(($(cat "$ROOT/uptime") + 200)) >"$ROOT/later"; mv "$ROOT/later" "$ROOT/uptime" ;; esac`;
+    writeFileSync(join(root, 'bin/gluster'), `#!/bin/sh\n${slow}\n${fakes.gluster}\n`);
+    expect(listingsAfter(490, '0')).toBe(1);
+    setClock(3199);
+    expect(listingsAfter(490, '0')).toBe(1);
+    setClock(3200);
+    expect(listingsAfter(490, '0')).toBe(2);
+    setClock(3430);
+    expect(listingsAfter(3, '0')).toBe(3);
+  });
 });
 
 it('a check publishes the paths of the entries that stay pending, also where Gluster prints only a GFID', () => {

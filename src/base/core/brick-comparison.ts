@@ -24,5 +24,5 @@ export const differingFile = `${repairStateDirectory}/content-differing`;
 /** It exists if the last comparison stopped with an error. */
 export const comparisonFailedFile = `${repairStateDirectory}/comparison-failed`;
 
-/** From this many entries in a heal index on, they are only counted. programs/glusterfs/repair.sh has the same limit. */
+/** From this many entries in a heal index on, a probe does not even try to list them. */
 export const largeHealBacklog = 1_000;

@@ -2,7 +2,6 @@
 
 import {programText} from '../../assets.ts';
 import type {Argv} from '../../base/core/argv.ts';
-import {largeHealBacklog} from '../../base/core/brick-comparison.ts';
 import type {CheckResult} from '../../base/core/check.ts';
 import {isHpchaError} from '../../base/core/error.ts';
 import type {Text} from '../../base/core/message.ts';
@@ -16,6 +15,9 @@ import {parseHealSummary, parsePool, parseVolumeInfo, parseVolumeStatus, type Vo
 
 /** A heal summary queries every brick. */
 const glusterTimeoutMs = 20_000;
+
+/** A plan repeats its check without a pause, and a listing slows the heal. So it only confirms the last few entries. */
+const maxListedHeals = 50;
 
 const brickStateScript = programText('glusterfs/standing.sh');
 
@@ -194,7 +196,7 @@ function nothingToHeal(context: CheckContext, volume: string, signal: AbortSigna
   return unknownWhileLocked(async () => {
     const countArgv: Argv = ['gluster', '--mode=script', 'volume', 'heal', volume, 'statistics', 'heal-count'];
     const count = largestHealCount((await inspect(context, countArgv, signal, glusterTimeoutMs)).stdout);
-    if (count >= largeHealBacklog) return no(t('{count} entries pending heal', {count}));
+    if (count > maxListedHeals) return no(t('{count} entries pending heal', {count}));
     const words = ['volume', 'heal', volume, 'info', 'summary'];
     const bricks = [...parseHealSummary(await glusterXml(context, words, signal), context.host)];
     const unresponsive = bricks.filter(([, {pending}]) => pending === null).map(([name]) => name);

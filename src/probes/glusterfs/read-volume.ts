@@ -16,7 +16,7 @@ import {withAliases} from '../host-names.ts';
 import type {PerClusterProbeDefinition} from '../probe.ts';
 import {requiredOutput, resultsByName} from '../read-kit.ts';
 import * as catalogue from './commands.ts';
-import {hasLargeBacklog} from './heal-backlog.ts';
+import {skipsListing} from './heal-backlog.ts';
 import {inferHealCounts} from './infer-heal-counts.ts';
 import type {HealCounts, VolumeInfo, VolumeStatus} from './parse.ts';
 import {
@@ -59,14 +59,18 @@ export const glusterVolumeProbe: PerClusterProbeDefinition<'glusterVolume'> = {
     const inferred = own === null ? null : inferHealCounts(volumes, own, reader.host, {...context, config});
     const healthy = inferred === null ? null : healthyVolumeFacts(volumes, inferred.counts, reader, config);
     if (inferred !== null && healthy !== null) return {...healthy, nothingPendingAt: inferred.since};
-    if (own !== null && hasLargeBacklog(own)) {
+    const listingFailedAt = context.before?.listingFailedAt;
+    if (own !== null && skipsListing(own, listingFailedAt, context.now())) {
       const byDaemon = await queryGlusterdWithRetry(reader, config, signal);
-      return byDaemon === 'not-deployed' ? byDaemon : volumeFacts(byDaemon, null, reader, config);
+      return byDaemon === 'not-deployed'
+        ? byDaemon
+        : {...volumeFacts(byDaemon, null, reader, config), ...(listingFailedAt !== undefined && {listingFailedAt})};
     }
     const byClient = await readWithGlfsheal(volumes, reader, config, countDeadline - context.now(), signal);
-    return byClient === 'not-deployed' || !hasNoPendingHeals(byClient)
-      ? byClient
-      : {...byClient, nothingPendingAt: context.now()};
+    if (byClient === 'not-deployed') return byClient;
+    if (hasNoPendingHeals(byClient)) return {...byClient, nothingPendingAt: context.now()};
+    const hasFailed = byClient.volume?.bricks.every(({online, healPending}) => online && healPending === null);
+    return hasFailed ? {...byClient, listingFailedAt: context.now()} : byClient;
   },
 };
 

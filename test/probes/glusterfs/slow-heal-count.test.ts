@@ -2,6 +2,7 @@
 
 import {readFileSync} from 'node:fs';
 import {afterEach, beforeEach, expect, it, vi} from 'vitest';
+import {HpchaError} from '../../../src/base/core/error.ts';
 import {sleep, throwIfCancelled} from '../../../src/base/system/sleep.ts';
 import {readTwice} from '../../../src/engine/monitor/read-twice.ts';
 import {labConfig} from '../../support/lab-config.ts';
@@ -61,7 +62,10 @@ it('keeps the count of the first sample if the short second sample has no time f
   expect(codes.join()).not.toContain('GlusterHealUnknown');
 });
 
-it('shows the count of a large backlog from the index, and runs no listing', async () => {
+it.each([
+  [12_936, 0],
+  [490, 1],
+])('shows a backlog of %i from the index, after %i listings that time out', async (count, listings) => {
   const recorded = onlineVolume();
   const asked: string[] = [];
   const connection = (host: string) => {
@@ -69,10 +73,12 @@ it('shows the count of a large backlog from the index, and runs no listing', asy
     const index = `${labConfig().storage.gluster.brick_path}/.glusterfs/indices`;
     const outputs = {
       'gluster-index': `d ${index}/xattrop\nd ${index}/dirty\n${host === 'server3' ? '' : `e ${index}/xattrop/a\n`}`,
-      'gluster-index-count': 'x'.repeat(12_936),
+      'gluster-index-count': 'x'.repeat(count),
     };
     const read = (command, signal) => {
       asked.push(command.name);
+      if (command.name === 'gluster-heal-summary')
+        return Promise.reject(new HpchaError({code: 'timeout', where: host, what: 'timed out'}));
       return reader.read(command, signal);
     };
     const readOne = async (command, signal) => {
@@ -87,9 +93,9 @@ it('shows the count of a large backlog from the index, and runs no listing', asy
   const status = readTwice(['reach', 'glusterfs', 'glusterVolume'], deps, new AbortController().signal);
   await vi.runAllTimersAsync();
   const {judgement} = await status;
-  expect(asked).not.toContain('gluster-heal-summary');
+  expect(asked.filter((name) => name === 'gluster-heal-summary')).toHaveLength(listings);
   expect(judgement.findings.filter(({service}) => service === 'glusterfs')).toMatchObject([
-    {code: 'GlusterHealPending', level: 'warning', params: {count: 12_936}},
+    {code: 'GlusterHealPending', level: 'warning', params: {count}},
   ]);
   expect(judgement.services.glusterfs).toMatchObject({tolerance: 0});
 });

@@ -125,6 +125,8 @@ export type GlusterVolumeFacts = {
    * that is unknown.
    */
   readonly nothingPendingAt?: Instant;
+  /** When a listing of the pending heals last gave no result although all bricks were online. */
+  readonly listingFailedAt?: Instant;
   readonly askedOf: HostName;
   /** null if the pool has no volume of the configured name. */
   readonly volume: {
