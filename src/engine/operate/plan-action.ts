@@ -114,7 +114,10 @@ async function collectSnapshot(
     : collected;
   const host = needsResticListing?.(request.input) ? chooseSnapshotHost({snapshot, config}) : undefined;
   if (typeof host !== 'string') return snapshot;
-  return {...snapshot, resticListing: await listResticSnapshots(transport.connection(host).inspector, signal)};
+  return {
+    ...snapshot,
+    resticListing: await listResticSnapshots(transport.connection(host).inspector, signal, request.input),
+  };
 }
 
 /** With `setup --nodes`, the other compute nodes are not probed and so appear in no plan. */
