@@ -7,6 +7,7 @@ import {PageHead} from '../../shared/kit/page-head.tsx';
 import {useFreshness, useLive} from '../../shared/live/use-live.tsx';
 import {useSession} from '../../shared/session/use-session.tsx';
 import {useTranslate} from '../../shared/words/use-words.tsx';
+import {LostJobsNotes} from '../jobs/lost-jobs-notes.tsx';
 import {ActiveJobs} from './active-jobs.tsx';
 import {DiskPanel} from './disk-panel.tsx';
 import style from './my-overview.module.css';
@@ -20,6 +21,7 @@ export function MyOverviewPage(): ReactNode {
     <>
       <PageHead title={t('mine.title')} lead={<HealthLine />} />
       <div className="stack">
+        {hasUnixAccount && <LostJobsNotes />}
         {hasUnixAccount ? <ActiveJobs /> : <Note level="warning">{t('profile.no-unix')}</Note>}
         {hasUnixAccount && <OpenSessions />}
         <div className={style['columns']}>

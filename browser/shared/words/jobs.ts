@@ -8,6 +8,10 @@ export const jobTexts = {
   'jobs.mine': {en: 'My jobs', ko: '내 작업'},
   'jobs.all': {en: 'Jobs', ko: '작업'},
   'jobs.all-lead': {en: 'The jobs of all users.', ko: '모든 사용자의 작업입니다.'},
+  'jobs.lost': {
+    en: 'On {time}, a failure of the cluster removed {count} of your jobs from the queue: {ids}. Check whether they have run, and submit them again if not. An administrator has their scripts.',
+    ko: '{time}에 클러스터 장애로 내 작업 {count}개가 큐에서 사라졌습니다: {ids}. 실행되었는지 확인하고, 실행되지 않았으면 다시 제출하십시오. 스크립트는 관리자가 보관하고 있습니다.',
+  },
   'jobs.none': {en: 'No matching jobs.', ko: '해당하는 작업이 없습니다.'},
   'jobs.none-at-all': {
     en: 'No jobs yet. Submit one to see it here.',

@@ -17,6 +17,7 @@ import {callerOf} from '../session/gate.ts';
 import {addCapacityRoute} from './capacity-route.ts';
 import {jobIdSchema, limitSchema, maxDays, maxScriptBytes} from './job.ts';
 import {statisticsSchema} from './job-statistics.ts';
+import {addLostJobsRoute} from './lost-jobs-route.ts';
 import {addNodeRoutes} from './node-routes.ts';
 import {addOwnJobRoutes} from './own-job-routes.ts';
 import {partitionSchema} from './partitions.ts';
@@ -40,6 +41,7 @@ export function makeRegisterJobs(socketPath: string): RegisterService {
     addListRoutes(app, context, sources);
     addCapacityRoute(app, context, sources.ask, queue);
     addReportRoute(app, context, sources.ask);
+    addLostJobsRoute(app, context);
     addSubmitRoute(app, context, sources.ask);
     addJobRoutes(app, context, sources);
     addOwnJobRoutes(app, context, sources.ask);

@@ -50,6 +50,8 @@ export type LostJobsReport = {
   readonly count: number;
   /** The first few jobs. `directory` has all of them. */
   readonly jobs: readonly LostJob[];
+  /** For the portal: the number of each owner's jobs, and the IDs of the first few. */
+  readonly owners?: readonly {readonly user: string; readonly count: number; readonly ids: readonly number[]}[];
 };
 
 export type StoreStatus = {

@@ -11,6 +11,8 @@ import type {LoadPack} from './unpack.ts';
 export type JobFiles = ReadonlyMap<number, StateFiles>;
 
 const maxListedJobs = 20;
+const maxListedOwners = 200;
+const maxJobsPerOwner = 10;
 
 export async function readJobs(
   system: System,
@@ -55,10 +57,15 @@ export async function keepLostJobs(
       [...files].map(([name, content]) => system.files.writeDurably(`${about.directory}/${id}/${name}`, content)),
     );
   }
+  const described = sorted.map(([id, files]) => describeJob(id, files));
+  const owners = [...Map.groupBy(described, ({user}) => user)].flatMap(([user, own]) =>
+    user === null ? [] : {user, count: own.length, ids: own.slice(0, maxJobsPerOwner).map(({id}) => id)},
+  );
   return {
     ...about,
     at: Math.floor(system.wallClock() / 1000),
     count: jobs.size,
-    jobs: sorted.slice(0, maxListedJobs).map(([id, files]) => describeJob(id, files)),
+    jobs: described.slice(0, maxListedJobs),
+    owners: owners.slice(0, maxListedOwners),
   };
 }
