@@ -86,7 +86,12 @@ require_part() {
   exit 0
 }
 
-secrets() { tar -xzf "$fetched/settings.tar.gz" -C / etc/hpcha/secrets; }
+# A snapshot of an earlier version has no revisions, and tar fails for a name that it does not find.
+secrets() {
+  local revisions
+  revisions=$(tar -tzf "$fetched/settings.tar.gz" | grep -x etc/hpcha/revisions/ || true)
+  tar -xzf "$fetched/settings.tar.gz" -C / etc/hpcha/secrets ${revisions:+"$revisions"}
+}
 
 slurm() {
   require_mounted ${state_mount:+"$state_mount"}

@@ -1,4 +1,4 @@
-# Restores the generated secrets from a database dump. A dump without settings leaves it to `setup` to generate them.
+# Restores the secrets and the revisions from a dump. A dump without settings leaves it to `setup` to generate them.
 # usage: BACKUP-SCRIPT DUMP-DIRECTORY
 set -eu
 if ! ls "$2"/settings.tar.gz* >/dev/null 2>&1; then
@@ -6,4 +6,5 @@ if ! ls "$2"/settings.tar.gz* >/dev/null 2>&1; then
   exit 0
 fi
 # The script prints nothing unless it can print everything, and tar fails on empty input.
-"$1" settings "${2##*/}" | tar -xz -C / etc/hpcha/secrets
+revisions=$("$1" settings "${2##*/}" | tar -tz | grep -x etc/hpcha/revisions/ || true)
+"$1" settings "${2##*/}" | tar -xz -C / etc/hpcha/secrets ${revisions:+"$revisions"}

@@ -5,6 +5,7 @@ import path from 'node:path';
 import {fileURLToPath} from 'node:url';
 import type {BuildResult} from 'esbuild';
 import {build} from 'esbuild';
+import {buildId} from './build-id.ts';
 import {hookLibraries} from './hook-libraries.ts';
 import {inlineTemplates} from './inline-templates.ts';
 import {lazyBuiltins} from './lazy-builtins.ts';
@@ -71,6 +72,7 @@ export async function bundle(options: BundleOptions): Promise<BuildResult<{metaf
       'process.env.DEV': '"false"',
       // See src/controller/supervisor/system/linux.ts.
       embeddedHookLibraries: JSON.stringify(hookLibraries()),
+      embeddedBuildId: JSON.stringify(buildId()),
       ...(options.asScript && {'import.meta': scriptParameter}),
     },
     external: ['cpu-features'],

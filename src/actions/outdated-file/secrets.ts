@@ -17,6 +17,10 @@ const rotationsByKey: Readonly<Record<string, string>> = {
   'backup.password': 'backup',
 };
 
+export function rotationOf(key: string): string | undefined {
+  return rotationsByKey[key];
+}
+
 export type ChangedSecret = {readonly key: string; readonly rotation: string | undefined};
 
 /**
@@ -29,7 +33,7 @@ export function changedSecrets(observed: Observed): readonly ChangedSecret[] {
   const comparisons = deployedControllers(observed).flatMap(({secrets}) => secrets);
   return [...Map.groupBy(comparisons, ({key}) => key)]
     .filter(([, copies]) => copies.filter(({isSame}) => isSame).length * 2 <= copies.length)
-    .map(([key]) => ({key, rotation: rotationsByKey[key]}))
+    .map(([key]) => ({key, rotation: rotationOf(key)}))
     .filter(({rotation}) => rotation === undefined || !markers.includes(rotationMarker(rotation)));
 }
 

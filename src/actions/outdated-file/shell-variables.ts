@@ -9,6 +9,8 @@ export function withShellVariableNote(result: PlanResult, variables: readonly st
   const params = {names: variables.join(' ')};
   const note: Finding = {code: 'ShellOverridesFile', level: 'warning', where: 'cluster', params};
   if (result.kind !== 'refusal') return {...result, plan: {...result.plan, notes: [note, ...result.plan.notes]}};
-  const mayBeCause = result.findings.some(({code}) => code === 'SecretChanged' || code === 'HostsDropped');
+  const mayBeCause = result.findings.some(({code}) =>
+    ['SecretChanged', 'HostsDropped', 'ConfigurationOutdated'].includes(code),
+  );
   return mayBeCause ? {...result, findings: [...result.findings, note]} : result;
 }

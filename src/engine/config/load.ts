@@ -3,7 +3,7 @@
 
 import {constants} from 'node:fs';
 import {access, readFile, stat} from 'node:fs/promises';
-import {dirname} from 'node:path';
+import {dirname, resolve} from 'node:path';
 import {HpchaError} from '../../base/core/error.ts';
 import {joinTexts} from '../../base/core/message.ts';
 import type {Secret, SecretValues} from '../../base/core/secret.ts';
@@ -17,6 +17,7 @@ import {isAboutSlurmAccounts} from './check-slurm-accounts.ts';
 import {shapeMessages} from './fault-messages.ts';
 import {unixText} from './file-text.ts';
 import {groupMessages} from './group-messages.ts';
+import {importText} from './legacy/import-text.ts';
 import {readSshPassword} from './legacy/ssh-password.ts';
 import type {Translation} from './legacy/translate.ts';
 import {isLegacyFile, translateLegacyFile} from './legacy/translate.ts';
@@ -25,6 +26,7 @@ import {fileMessage, formatMessage, keyName} from './message.ts';
 import {tooManyNodesMessages} from './node-limits.ts';
 import {secretValues} from './public-config.ts';
 import {environmentDefaults, resolveConfig} from './resolve.ts';
+import {type ConfigSource, configSource} from './revisions/source.ts';
 import type {ClusterConfig} from './schema.ts';
 import {clusterSchema} from './schema.ts';
 import {overriddenVariableMessages, overriddenVariables} from './shell-variables.ts';
@@ -39,6 +41,7 @@ export type LoadedConfig = {
   readonly path: string;
   readonly config: ClusterConfig;
   readonly secrets: SecretValues;
+  readonly source?: ConfigSource;
   readonly warnings: readonly ConfigMessage[];
   /** Warnings that only `setup` and `start` print. */
   readonly setupWarnings: readonly ConfigMessage[];
@@ -60,14 +63,19 @@ export type ConfigReview = {
   readonly sshPassword?: Secret;
 };
 
-export type ValidReview = ConfigReview & {readonly config: ClusterConfig; readonly source: YamlSource};
+export type ValidReview = ConfigReview & {
+  readonly config: ClusterConfig;
+  readonly source: YamlSource;
+  readonly fileText: string;
+};
 
 /**
  * Reads and validates the file. Throws a `config` error (exit code 78) that lists every problem with its line and key.
  * `env` is the process environment, which overrides the file's variables. `edited` replaces the file's text.
  */
 export async function loadConfig(path: string, env: Variables, edited?: string): Promise<LoadedConfig> {
-  const {config, messages, source, translation, sshPassword} = await reviewFile(path, env, {edited});
+  const {config, messages, source, translation, sshPassword, fileText} = await reviewFile(path, env, {edited});
+  const unedited = translation === undefined ? fileText : importText(translation, 'a legacy file');
   const decisions = translation?.messages ?? [];
   const isForSetup = (message: ConfigMessage): boolean => isAboutSlurmAccounts(message) || isAboutNodesOption(message);
   const others = messages.filter((message) => !decisions.includes(message) && !isForSetup(message));
@@ -79,6 +87,7 @@ export async function loadConfig(path: string, env: Variables, edited?: string):
     path,
     config,
     secrets: secretValues(config),
+    source: configSource(resolve(path), edited ?? unedited, unedited, env),
     warnings: [...decisionsSummary(path, groupMessages(decisions, source)), ...groupMessages(others, source)],
     setupWarnings,
     shellVariables: overriddenVariables(source, env),
@@ -123,7 +132,7 @@ export async function reviewFile(path: string, env: Variables, options: ReviewOp
       hint: t('correct the file, then run: {command}', {command: `hpcha-tui config check --config ${path}`}),
     });
   }
-  return {...review, messages, config: withLocalPaths(config, dirname(path)), source};
+  return {...review, messages, config: withLocalPaths(config, dirname(path)), source, fileText: text};
 }
 
 async function deploymentMessages(

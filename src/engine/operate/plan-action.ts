@@ -1,16 +1,16 @@
 // Probes the cluster and plans an action. The command line, the console and the Runner, which plans again under the
 // lock, all use this code.
 
-import type {ActionContext} from '../../actions/action.ts';
 import {chooseSnapshotHost} from '../../actions/archive/backup.ts';
 import {knownHosts} from '../../actions/input-validation.ts';
 import {withShellVariableNote} from '../../actions/outdated-file/shell-variables.ts';
 import {plannerOf} from '../../actions/registry.ts';
-import type {ActionInput, ActionRequest} from '../../base/core/action-form.ts';
+import type {ActionRequest} from '../../base/core/action-form.ts';
 import type {PlanResult} from '../../base/core/plan.ts';
 import type {Snapshot} from '../../base/core/snapshot.ts';
 import {retry} from '../../base/system/retry.ts';
 import {withBundle} from '../bundle/manifest.ts';
+import type {ConfigSource} from '../config/revisions/source.ts';
 import type {ClusterConfig} from '../config/schema.ts';
 import {readSiteFiles} from '../config/site-files.ts';
 import {type CollectDeps, collect} from '../monitor/collect.ts';
@@ -23,6 +23,7 @@ import {shouldProbeAgain} from './probe-again.ts';
 import {readBrickMounts} from './read-brick-mounts.ts';
 import {readDeployed} from './read-deployed.ts';
 import {countJobs, readPower} from './read-power.ts';
+import {planWithRevisions} from './revisions/plan-with-revisions.ts';
 
 export type {ActionRequest} from '../../base/core/action-form.ts';
 
@@ -31,6 +32,8 @@ export type PlannedAction = {readonly answer: PlanResult; readonly snapshot: Sna
 
 export type PlanActionDeps = {
   readonly config: ClusterConfig;
+  /** Without it, the plan neither compares nor records revisions. */
+  readonly source?: ConfigSource | undefined;
   readonly transport: Transport;
   /** The state directory with this host's run logs, which an action may refer to. */
   readonly state: string;
@@ -76,7 +79,11 @@ export async function probeAndPlanWithSnapshot(
       siteFiles: await readSiteFiles(config),
     };
     const past = await pastOperationsRead;
-    const answer = withShellVariableNote(runPlanner(request, snapshot, config, {past, ...run}), deps.shellVariables);
+    const context = {snapshot, config, input: request.input, overrides: request.overrides, past, ...run};
+    const answer = withShellVariableNote(
+      await planWithRevisions(request.action, context, deps, signal),
+      deps.shellVariables,
+    );
     const attempt = {isRefusal: answer.kind === 'refusal', reads, elapsedMs: performance.now() - startedAt};
     return {answer, snapshot, isFinal: !shouldProbeAgain(snapshot, config, attempt)};
   };
@@ -128,14 +135,4 @@ export function withSelectedNodes(config: ClusterConfig, {action, input}: Action
     ...config,
     nodes: {...config.nodes, compute_nodes: config.nodes.compute_nodes.filter(({hostname}) => wanted.has(hostname))},
   };
-}
-
-function runPlanner(
-  request: ActionRequest,
-  snapshot: Snapshot,
-  config: ClusterConfig,
-  known: Pick<ActionContext<ActionInput>, 'run' | 'runIsOver' | 'past'>,
-): PlanResult {
-  const {input, overrides} = request;
-  return plannerOf(request.action).plan({snapshot, config, input, overrides, ...known});
 }

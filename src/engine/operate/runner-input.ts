@@ -5,6 +5,7 @@ import {withKorean, withPhrases} from '../../base/core/json.ts';
 import type {Plan} from '../../base/core/plan.ts';
 import type {Actor} from '../../base/core/run-event.ts';
 import {Secret} from '../../base/core/secret.ts';
+import type {ConfigSource} from '../config/revisions/source.ts';
 import type {ClusterConfig} from '../config/schema.ts';
 import type {PasswordLogin} from '../transport/open-transport.ts';
 import type {PeerAccess} from '../transport/peer-link.ts';
@@ -34,6 +35,7 @@ export type RunnerInput = {
   readonly runId: string;
   readonly state: string;
   readonly config: ClusterConfig;
+  readonly source?: ConfigSource | undefined;
   readonly secrets: readonly (readonly [string, Secret])[];
   /**
    * The answers to prompts during planning (sudo password, key passphrase), so that the operator is not prompted twice.

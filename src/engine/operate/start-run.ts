@@ -15,7 +15,7 @@ import type {ActionRequest} from './plan-action.ts';
 import {packSecrets, type RunnerInput} from './runner-input.ts';
 
 export type RunStart = {
-  readonly loaded: Pick<LoadedConfig, 'config' | 'secrets'>;
+  readonly loaded: Pick<LoadedConfig, 'config' | 'secrets' | 'source'>;
   readonly answers: ReadonlyMap<string, Secret>;
   readonly request: ActionRequest;
   readonly plan: Plan;
@@ -43,6 +43,7 @@ export async function startRun(start: RunStart): Promise<StartedRun> {
     runId,
     state,
     config: start.loaded.config,
+    source: start.loaded.source,
     // The login password is listed among the secrets so that it is redacted from the run log, whatever a program
     // prints.
     secrets: [...start.loaded.secrets, ...once, ...(login === undefined ? [] : [['login', login.password] as const])],

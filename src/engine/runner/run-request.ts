@@ -34,6 +34,8 @@ export type RunnerDeps = {
   readonly controllers: readonly HostName[];
   /** Probes the cluster and plans the action again. */
   replan(signal: AbortSignal): Promise<PlanResult>;
+  /** The contents of the revisions of the configuration that the plan stores. */
+  revisions?(signal: AbortSignal): Promise<SecretValues>;
   /** This build's single executable, for plans that install it on controllers. */
   readonly program?: ProgramSource;
   /** Generates the secrets that depend on the configuration, and all others. */

@@ -15,7 +15,7 @@ import {languageOf} from './language.ts';
 import type {CommandOptions} from './options.ts';
 import {planInSession, runPlan} from './run/plan-and-run.ts';
 import {runFlags} from './run/run-flags.ts';
-import {withSession} from './run/session.ts';
+import {type Session, withSession} from './run/session.ts';
 
 const passwordBytes = 24;
 
@@ -36,7 +36,12 @@ export async function runRotate(io: CliIo, options: CommandOptions, secret: stri
     if (usesConfiguredValues || keys.length === 0) return planInSession(session, invocation, runPlan);
     const {loaded, write} = await withNewSecrets(io, session.loaded, keys, languageOf(options, io.env));
     // The session's connections keep the old passwords, which work until the run begins.
-    return planInSession({...session, loaded}, invocation, (renewed, answer, _invocation, language) =>
+    const plan: Session['plan'] = async (asked) => {
+      const planned = await session.plan(asked, loaded);
+      const isResumed = planned.answer.kind !== 'refusal' && planned.answer.plan.decidedBy['isResumed'] === true;
+      return isResumed ? session.plan(asked) : planned;
+    };
+    return planInSession({...session, loaded, plan}, invocation, (renewed, answer, _invocation, language) =>
       answer.plan.decidedBy['isResumed'] === true
         ? runPlan(session, answer, invocation, language)
         : runPlan(renewed, answer, {...invocation, confirmed: write}, language),

@@ -1,5 +1,6 @@
 // Removes secret values from text before it reaches a log or a screen. This is the last line of defence against leaks.
 
+import {revisionSecretPrefix} from '../../../base/core/revisions.ts';
 import {revealContent, type SecretValues} from '../../../base/core/secret.ts';
 
 export type Redact = (text: string) => string;
@@ -13,6 +14,8 @@ const minSecretLength = 4;
 export function createRedactor(values: SecretValues): Redact {
   const needles = new Set<string>();
   for (const name of values.keys()) {
+    // A revision is only ever sent to stdin, and is too large to search every line of a run log for it.
+    if (name.startsWith(revisionSecretPrefix)) continue;
     for (const form of ['plain', 'mysql-native', 'sha256'] as const) {
       const needle = revealContent([{secret: name, form}], values).trim();
       if (needle.length >= minSecretLength) needles.add(needle);

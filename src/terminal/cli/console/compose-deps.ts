@@ -129,9 +129,13 @@ async function planAction(
 ): Promise<ActionPlan> {
   const signal = AbortSignal.any([io.signal, closed]);
   progress('reading');
-  const {config, secrets} = loaded;
+  const {config, secrets, source} = loaded;
   const {probeAndPlan: askAction} = await import('../../../engine/operate/plan-action.ts');
-  const result: PlanResult = await askAction(request, {config, transport, state: stateDirectory(io.env)}, signal);
+  const result: PlanResult = await askAction(
+    request,
+    {config, source, transport, state: stateDirectory(io.env)},
+    signal,
+  );
   if (result.kind === 'refusal') return {result, preview: []};
   requests.set(result.plan, request);
   // A preview reads, as root, every file that a step would write. A read-only console may use an account that is

@@ -8,6 +8,7 @@ import {systemClock} from '../../../base/system/clock.ts';
 import {t} from '../../../base/text/phrases.ts';
 import {certificateNames} from '../../../engine/config/portal-names.ts';
 import {probeAndPlan} from '../../../engine/operate/plan-action.ts';
+import {revisionContents} from '../../../engine/operate/revisions/contents.ts';
 import type {RunnerInput} from '../../../engine/operate/runner-input.ts';
 import {unpackSecrets} from '../../../engine/operate/runner-input.ts';
 import {secretGeneratorFor} from '../../../engine/runner/portal-authority.ts';
@@ -36,7 +37,7 @@ export async function runRunnerProcess(): Promise<number> {
     ...(input.peers === undefined ? {} : {peers: input.peers}),
     ...(input.login === undefined ? {} : {login: input.login}),
   });
-  const {runId, state, planHash, actor, reason, config} = input;
+  const {runId, state, planHash, actor, reason, config, source} = input;
   const plan = unpackPlan(input.plan);
   try {
     const result = await runRunner(
@@ -47,7 +48,14 @@ export async function runRunnerProcess(): Promise<number> {
         secrets,
         clock: systemClock,
         controllers: config.nodes.controllers.map(({hostname}) => hostname),
-        replan: (signal) => probeAndPlan(input.request, {config, transport, state}, signal),
+        replan: (signal) => probeAndPlan(input.request, {config, source, transport, state}, signal),
+        revisions: (signal) =>
+          revisionContents(
+            plan,
+            source,
+            config.nodes.controllers.map(({hostname}) => transport.connection(hostname)),
+            signal,
+          ),
         generateSecret: secretGeneratorFor(certificateNames(config)),
         program: () => freshProgram(),
         ...(plan.action === 'drill' ? {drill: await drillSupport(config, transport, state)} : {}),

@@ -23,8 +23,11 @@ export type Session = {
   /** The passwords entered so far, by prompt. The Runner receives them through its pipe. */
   readonly answers: ReadonlyMap<string, Secret>;
   readonly login?: PasswordLogin;
-  /** Collects fresh evidence and plans the action. It also checks who holds the cluster lock. */
-  plan(request: ActionRequest): Promise<PlannedAction & {readonly holders: readonly LockHolder[]}>;
+  /** Collects fresh evidence and plans the action. It also checks who holds the cluster lock. `applied` becomes the revision. */
+  plan(
+    request: ActionRequest,
+    applied?: LoadedConfig,
+  ): Promise<PlannedAction & {readonly holders: readonly LockHolder[]}>;
 };
 
 /** What an earlier session of the same command has established. */
@@ -56,12 +59,13 @@ export async function withSession<T>(
     if (done % Math.ceil(total / 10) === 0)
       io.stderr(`${translate(t('checked {done} of {total} nodes', {done, total}), languageOf(options, io.env))}\n`);
   };
-  const plan = async (request: ActionRequest) => {
+  const plan = async (request: ActionRequest, {source} = loaded) => {
     const [planned, locks] = await Promise.all([
       probeAndPlanWithSnapshot(
         request,
         {
           config: loaded.config,
+          source,
           transport,
           state: stateDirectory(io.env),
           progress,

@@ -1,0 +1,50 @@
+// Plans an action. One that applies the configuration is refused for an outdated file, and records the revision.
+
+import type {ActionContext} from '../../../actions/action.ts';
+import {ignoringDeployed} from '../../../actions/outdated-file/deployed.ts';
+import {plannerOf} from '../../../actions/registry.ts';
+import type {RevisionFacts} from '../../../actions/revisions/facts.ts';
+import {withRevisionRecorded} from '../../../actions/revisions/record.ts';
+import type {ActionInput} from '../../../base/core/action-form.ts';
+import {applyOverrides} from '../../../base/core/finding.ts';
+import type {PlanResult} from '../../../base/core/plan.ts';
+import type {HostName} from '../../../base/core/service.ts';
+import {expandHostlist} from '../../../base/core/slurm-hostlist.ts';
+import type {PlanActionDeps} from '../plan-action.ts';
+import {reviewRevisions} from './review.ts';
+
+export async function planWithRevisions(
+  action: string,
+  context: ActionContext<ActionInput>,
+  {source, ...deps}: PlanActionDeps,
+  signal: AbortSignal,
+): Promise<PlanResult> {
+  const {snapshot, input, overrides} = context;
+  const planner = plannerOf(action);
+  // `start --degraded` only starts services.
+  if (source === undefined || !planner.needsDeployed || input['degraded'] === true) return planner.plan(context);
+  const [joining = [], leaving = []] = ['comes', 'goes'].map((key) => expandHostlist(String(input[key] ?? '')));
+  const review = await reviewRevisions(snapshot, {...deps, source, joining}, signal);
+  const {facts, applied, evidence} = review;
+  // The hosts of a restored cluster may be others than those of its last revision.
+  const isRestore = action === 'restore-cluster';
+  const {blockers, accepted} = applyOverrides(isRestore && facts ? [] : review.blockers, overrides);
+  if (blockers.length > 0 || facts === undefined)
+    return {kind: 'refusal', findings: blockers, ...(evidence && {evidence})};
+  const result = planner.plan({
+    ...context,
+    snapshot: ignoringDeployed(snapshot, controllersBehind(facts)),
+    ...(applied && !isRestore && {applied}),
+  });
+  // The first run of a restore brings the revisions back.
+  if (result.kind !== 'plan' || (isRestore && result.plan.continues)) return result;
+  const plan = {...result.plan, notes: [...accepted, ...result.plan.notes]};
+  return {...result, plan: withRevisionRecorded(plan, snapshot, facts, leaving.length > 0 && joining.length === 0)};
+}
+
+/** Their files still have hosts and settings that the cluster has given up since. */
+function controllersBehind({namesOn, recordOn}: RevisionFacts): readonly HostName[] {
+  const revisionOn = (host: HostName): number => recordOn.get(host)?.revision ?? 0;
+  const controllers = [...namesOn.keys()];
+  return controllers.filter((host) => controllers.some((other) => revisionOn(other) > revisionOn(host)));
+}
