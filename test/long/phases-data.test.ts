@@ -179,6 +179,7 @@ describe('a changed setting', () => {
       const pending = await on(host, 'ls /var/lib/hpcha/pending');
       expect(pending.split('\n')).toEqual(['hpcha-slurm-store', 'hpcha-web', 'slurmctld']);
     }
+    await expectDone(['config', 'pull', '--revision', '1']);
     await expectDone(['start', '--phase', '2', '--yes']);
   });
 });

@@ -30,3 +30,8 @@ export function runProcess([program = '', ...args]: readonly string[], options: 
 export function streamProcess([program = '', ...args]: readonly string[]) {
   return execa(program, args, {reject: false, buffer: false, encoding: 'buffer', forceKillAfterDelay: 1000});
 }
+
+/** Gives the terminal to the program, and resolves to whether it has succeeded. */
+export async function runOnTerminal([program = '', ...args]: readonly string[]): Promise<boolean> {
+  return !(await execa(program, args, {reject: false, stdio: 'inherit'})).failed;
+}

@@ -6,6 +6,7 @@ import {t} from '../../base/text/phrases/command-line.ts';
 import {roles} from '../ansible/roles.ts';
 import {languageOf} from './language.ts';
 import {type Bind, oneConfig, repeatableOption} from './options.ts';
+import {addRunFlags} from './run/run-flags.ts';
 
 export function addConfigCommands(program: Command, bind: Bind): void {
   addDiscover(program, bind);
@@ -22,6 +23,7 @@ export function addConfigCommands(program: Command, bind: Bind): void {
   const config = program.command('config');
 
   addInit(config, bind);
+  addRevisionCommands(config, bind);
   bind(config.command('check').option('--all'), async (io, options) => {
     const {runConfigCheck} = await import('./config/check.ts');
     const file = oneConfig(options);
@@ -87,6 +89,29 @@ function addInit(config: Command, bind: Bind): void {
       throw new HpchaError({code: 'usage', where: 'config init', what: t('--{role} needs --inventory', {role})});
     return runConfigInit(io, args[0], language);
   });
+}
+
+function addRevisionCommands(config: Command, bind: Bind): void {
+  bind(
+    config
+      .command('pull [host]')
+      .option('--revision <number>')
+      .option('--force')
+      .option('--variables <file>')
+      .option('--identity <file>')
+      .option('--known-hosts <file>')
+      .option('--accept-new'),
+    async (io, options, [host]) => (await import('./config/pull.ts')).runConfigPull(io, options, host),
+  );
+  bind(config.command('diff [from] [to]'), async (io, options, args) =>
+    (await import('./config/history.ts')).runConfigDiff(io, options, args),
+  );
+  bind(config.command('log').option('--last <count>'), async (io, options) =>
+    (await import('./config/history.ts')).runConfigLog(io, options),
+  );
+  bind(addRunFlags(config.command('edit')), async (io, options) =>
+    (await import('./config/edit.ts')).runConfigEdit(io, options),
+  );
 }
 
 function addDiscover(program: Command, bind: Bind): void {

@@ -2,25 +2,20 @@
 
 import {randomBytes} from 'node:crypto';
 import {resolve} from 'node:path';
-import {HpchaError, isHpchaError, toHpchaError} from '../../base/core/error.ts';
-import {type Language, mapText, type Text} from '../../base/core/message.ts';
-import type {Secret} from '../../base/core/secret.ts';
+import {HpchaError, toHpchaError} from '../../base/core/error.ts';
+import type {Language, Text} from '../../base/core/message.ts';
 import {slurmEntities, slurmValue} from '../../base/core/slurm-conf.ts';
 import {discoverText} from '../../base/text/commands.ts';
 import {configText} from '../../engine/config/config-text.ts';
 import {configFileName} from '../../engine/config/find-config.ts';
 import {reviewFile} from '../../engine/config/load.ts';
-import {secretValues} from '../../engine/config/public-config.ts';
-import {resolveConfig} from '../../engine/config/resolve.ts';
-import {clusterSchema, type SshConfig} from '../../engine/config/schema.ts';
 import type {HostReader} from '../../engine/transport/host.ts';
-import {openTransport} from '../../engine/transport/open-transport.ts';
 import {type Discovery, describeCluster, firstHostWith} from '../discover/describe.ts';
 import {explore, type Member} from '../discover/explore.ts';
 import {addressOf, type DiscoveredHost, readDiscoveredHost} from '../discover/machine.ts';
 import {writePrivate} from './config/write-private.ts';
 import type {CliIo} from './io.ts';
-import {sudoAnswer} from './sudo-answer.ts';
+import {connector, type Location, parseTarget} from './without-config.ts';
 
 export type DiscoverOptions = Readonly<
   Record<'output' | 'identity' | 'knownHosts' | 'vip' | 'volume', string | undefined>
@@ -30,7 +25,6 @@ export type DiscoverOptions = Readonly<
   readonly language: Language;
 };
 
-type Location = {readonly hostname: string; readonly address: string};
 /** Opens a read-only connection for the duration of `use`. */
 type WithReader = <T>(
   location: Location,
@@ -44,8 +38,9 @@ type WithReader = <T>(
  */
 export async function runDiscover(io: CliIo, target: string, options: DiscoverOptions): Promise<number> {
   const {language} = options;
-  const {host, ssh} = parseTarget(target, io, options);
-  const withReader = readerFactory(io, ssh, options);
+  const {host, ssh} = parseTarget('discover', target, io, options);
+  const connect = connector(io, ssh, options);
+  const withReader: WithReader = (location, use, password) => connect(location, ({reader}) => use(reader), password);
   const read = (location: Location): Promise<DiscoveredHost> => {
     io.stderr(`${discoverText(language, 'reading', {host: location.hostname})}\n`);
     return withReader(location, (reader) => readDiscoveredHost(reader, io.signal));
@@ -105,72 +100,6 @@ export async function runDiscover(io: CliIo, target: string, options: DiscoverOp
   io.stdout(`${discoverText(language, 'written', {file})}\n`);
   await reviewFile(resolve(io.cwd, file), io.env);
   return warnings.length === 0 ? 0 : 1;
-}
-
-function parseTarget(
-  target: string,
-  io: CliIo,
-  {identity, knownHosts, language}: DiscoverOptions,
-): {readonly host: string; readonly ssh: Partial<SshConfig>} {
-  const [, user = 'root', host, port = '22'] = /^(?:(\w[\w.-]*)@)?(\w[\w.-]*)(?::([1-9]\d*))?$/.exec(target) ?? [];
-  if (host === undefined || Number(port) > 65_535)
-    throw new HpchaError({code: 'usage', where: `discover ${target}`, what: discoverText(language, 'target')});
-  return {
-    host,
-    ssh: {
-      user,
-      port: Number(port),
-      ...(identity && {identity_file: resolve(io.cwd, identity)}),
-      ...(knownHosts && {known_hosts: resolve(io.cwd, knownHosts)}),
-    },
-  };
-}
-
-function readerFactory(io: CliIo, ssh: Partial<SshConfig>, {acceptNew, language}: DiscoverOptions): WithReader {
-  let sudo: Secret | null = null;
-  const askPassword = async (prompt: Text, isFirstTry: boolean): Promise<Secret> => {
-    sudo = await sudoAnswer(io, language, {}, sudo)(prompt, isFirstTry);
-    return sudo;
-  };
-  return async ({hostname, address}, use, password) => {
-    const any = '0.0.0.0';
-    const minimalConfig = resolveConfig(
-      clusterSchema.parse({
-        cluster: {name: 'unknown'},
-        ssh,
-        database: {password},
-        network: {vip: any},
-        nodes: {controllers: [{hostname: 'unknown', ip_address: any}]},
-      }),
-      {},
-    );
-    // This bypasses the schema, because only the name of the first host may be known.
-    const controllers = minimalConfig.nodes.controllers.map((each) => ({...each, hostname, ip_address: address}));
-    const transport = openTransport(
-      {...minimalConfig, nodes: {...minimalConfig.nodes, controllers}},
-      {
-        secrets: secretValues(minimalConfig),
-        signal: io.signal,
-        askPassword,
-        hostKey: acceptNew ? 'accept-new' : 'strict',
-      },
-    );
-    try {
-      return await use(transport.connection(hostname).reader);
-    } catch (thrown) {
-      if (!isHpchaError(thrown) || thrown.hint === undefined) throw thrown;
-      // No configuration file exists yet, so the hint must name options instead of keys.
-      const hint = mapText(thrown.hint, (text) =>
-        text
-          .replace('set host_key: accept-new', 'give --accept-new')
-          .replace('host_key: accept-new', '--accept-new')
-          .replace(/(ssh\.)?identity_file/, '--identity'),
-      );
-      throw new HpchaError({code: thrown.code, where: thrown.where, what: thrown.what, hint, cause: thrown});
-    } finally {
-      await transport.close();
-    }
-  };
 }
 
 async function computeNodes(reader: HostReader, members: readonly Member[], signal: AbortSignal) {

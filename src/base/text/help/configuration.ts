@@ -75,6 +75,59 @@ export const configurationHelp: HelpTable = {
     },
     examples: ['config import old.yaml --output my_multihead_cluster.yaml'],
   },
+  'config pull': {
+    summary: {en: "merge the cluster's configuration into your file", ko: '클러스터의 설정을 내 설정 파일에 병합'},
+    description: {
+      en: 'Fetch the current revision from the controllers, and merge it with your changes that are not applied yet. The previous version is saved as FILE.before. If you have no file yet, name a controller or the VIP. No host is changed.',
+      ko: '컨트롤러에서 현재 리비전을 가져와 아직 적용하지 않은 내 변경과 병합합니다. 이전 내용은 FILE.before에 저장합니다. 파일이 아직 없으면 컨트롤러나 VIP를 지정하십시오. 서버는 바꾸지 않습니다.',
+    },
+    inputs: {
+      host: {en: 'a controller or the VIP, as [USER@]HOST[:PORT]', ko: '컨트롤러 또는 VIP, [USER@]HOST[:PORT] 형식'},
+      '--revision': {
+        en: 'replace the settings with those of this revision, so that setup applies it again',
+        ko: '설정을 이 리비전의 내용으로 교체. 이후 setup으로 다시 적용',
+      },
+      '--force': {en: 'discard your changes that are not applied', ko: '적용하지 않은 내 변경을 버림'},
+      '--variables': {
+        en: 'write the shell variables that the file needs to this new file, with mode 0600',
+        ko: '설정 파일에 필요한 셸 변수를 이 새 파일에 모드 0600으로 저장',
+      },
+      '--identity': {en: 'SSH private key for HOST', ko: 'HOST에 접속할 SSH 개인 키'},
+      '--known-hosts': {en: 'file to use instead of ~/.ssh/known_hosts', ko: '~/.ssh/known_hosts 대신 쓸 파일'},
+      '--accept-new': {
+        en: 'trust and save an unknown host key of HOST',
+        ko: 'HOST의 처음 보는 호스트 키를 신뢰하고 저장',
+      },
+    },
+    exitCodes: {en: '0 success, 1 the result needs your review', ko: '0 성공, 1 결과 검토 필요'},
+    examples: ['config pull', 'config pull admin@192.168.1.100', 'config pull --revision 11'],
+  },
+  'config diff': {
+    summary: {en: "compare your file with the cluster's configuration", ko: '내 설정 파일과 클러스터의 설정 비교'},
+    description: {
+      en: 'List the settings that differ between a revision and your file, or between two revisions. Secrets are never shown.',
+      ko: '리비전과 내 파일 사이, 또는 두 리비전 사이에 다른 설정을 표시합니다. 비밀 값은 표시하지 않습니다.',
+    },
+    inputs: {
+      from: {en: 'revision to compare (default: the current one)', ko: '비교할 리비전(기본: 현재 리비전)'},
+      to: {en: 'revision to compare it with (default: your file)', ko: '비교 대상 리비전(기본: 내 파일)'},
+    },
+    exitCodes: {en: '0 no difference, 1 some settings differ', ko: '0 차이 없음, 1 다른 설정이 있음'},
+    examples: ['config diff', 'config diff 11 12'],
+  },
+  'config log': {
+    summary: {en: 'list who changed the configuration, when and why', ko: '누가 언제 왜 설정을 바꿨는지 표시'},
+    inputs: {'--last': {en: 'number of revisions to list (default: 20)', ko: '표시할 리비전 수(기본: 20)'}},
+    examples: ['config log', 'config log --last 100 --json'],
+  },
+  'config edit': {
+    summary: {en: "edit the cluster's configuration and apply the change", ko: '클러스터의 설정을 편집하고 변경 적용'},
+    description: {
+      en: 'Update your file like config pull, open it in $VISUAL or $EDITOR, and show a plan of the change. The edit is saved to your file when you confirm the plan.',
+      ko: 'config pull처럼 내 파일을 갱신하고 $VISUAL 또는 $EDITOR로 연 뒤 변경 계획을 표시합니다. 계획을 확인하면 편집한 내용을 내 파일에 저장합니다.',
+    },
+    examples: ['config edit', "config edit --reason 'longer jobs in short'"],
+  },
   'config absorb': {
     summary: {en: 'import settings that were edited on the hosts', ko: '서버에서 직접 수정한 설정을 설정 파일에 반영'},
     description: {
