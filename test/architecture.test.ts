@@ -51,7 +51,7 @@ const rooms: Readonly<Record<string, Room>> = {
   findings: {rooms: ['core'], types: ['probes'], packages: [], noNode: ['*'], banned: [clock, timers, asynchronous]},
   config: {
     rooms: ['core', 'text'],
-    packages: ['yaml', 'zod'],
+    packages: ['diff', 'yaml', 'zod'],
     noNode: ['net', 'child_process', 'dns', 'http', 'https', 'tls'],
   },
   transport: {
@@ -225,6 +225,7 @@ const pureConfig = new Set([
   'config/networks.ts',
   'config/power.ts',
   'config/public-config.ts',
+  'config/setting-keys.ts',
   'config/slurm-options.ts',
   'config/spellings.ts',
   'config/storage.ts',

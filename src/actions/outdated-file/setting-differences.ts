@@ -4,6 +4,7 @@
 import {basename} from 'node:path';
 import type {PublicSettings} from '../../base/core/facts/deployed.ts';
 import {expandHostlist} from '../../base/core/slurm-hostlist.ts';
+import {entryName, isLocalFileKey, isPersonalKey, isShowable} from '../../engine/config/setting-keys.ts';
 
 /** An entry of a list is identified by its name, not by its position. */
 export type SettingPath = readonly (string | {readonly entry: string})[];
@@ -12,15 +13,6 @@ export type SettingPath = readonly (string | {readonly entry: string})[];
 export type SettingDifference =
   | {readonly kind: 'dropped'; readonly path: SettingPath}
   | {readonly kind: 'replaced'; readonly path: SettingPath; readonly values?: readonly [string, string]};
-
-/** These concern only the operator's own computer, or only what `status` reports. */
-const ignoredKey = /^(accept|packages\.offline(_optional)?|(nodes\.\w+\.)?ssh)$/;
-/** Files on the operator's computer, whose directory differs between operators. */
-const localFileKey = /^(files\.source|web\.nginx_include|slurm\.(include|prolog|epilog|job_submit|topology))$/;
-const namingKeys = ['hostname', 'name', 'path', 'address', 'to', 'type'];
-/** The options of a service, and the arguments of a command, are free text that may hold a password. */
-const confidentialKey = /pass|secret|token|auth|^command$/i;
-const plainValue = /^[\p{L}\p{N}_.,:/+[\]-]{1,80}$/u;
 
 export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
@@ -36,7 +28,7 @@ function keysOf(path: SettingPath): readonly string[] {
 
 function differences(old: unknown, wanted: unknown, path: SettingPath): readonly SettingDifference[] {
   const key = keysOf(path).join('.');
-  if (old === wanted || ignoredKey.test(key)) return [];
+  if (old === wanted || key === 'accept' || isPersonalKey(key)) return [];
   if (isRecord(old)) {
     const inner = isRecord(wanted) ? wanted : {};
     return Object.entries(old).flatMap(([name, value]) => differences(value, inner[name], [...path, name]));
@@ -48,7 +40,7 @@ function differences(old: unknown, wanted: unknown, path: SettingPath): readonly
   if (old === false && wanted === true) return [];
   const [from, to] = [scalarText(old, key), scalarText(wanted, key)];
   if (from === to) return [];
-  return [{kind: 'replaced', path, ...(isShowable(from, path) && isShowable(to, path) && {values: [from, to]})}];
+  return [{kind: 'replaced', path, ...(canShow(from, path) && canShow(to, path) && {values: [from, to]})}];
 }
 
 function listDifferences(
@@ -64,7 +56,7 @@ function listDifferences(
   const remaining = entriesByName(wanted);
   return [...entriesByName(old)].flatMap(([name, entries]) =>
     entries.flatMap(({value}, index): readonly SettingDifference[] => {
-      const entryPath = [...path, {entry: isRecord(value) || isShowable(name, path) ? name : '…'}];
+      const entryPath = [...path, {entry: isRecord(value) || canShow(name, path) ? name : '…'}];
       const successor = remaining.get(name)?.[index];
       if (successor === undefined) return [{kind: 'dropped', path: entryPath}];
       return isRecord(value) ? differences(comparablePart(value, successor.value), successor.value, entryPath) : [];
@@ -77,7 +69,7 @@ function namesOf(value: unknown, path: SettingPath): readonly string[] {
   const key = keysOf(path).join('.');
   if (!isRecord(value)) return /(^|\.)nodes$/.test(key) ? expandHostlist(String(value)) : [scalarText(value, key)];
   if (typeof value['hostname'] === 'string') return expandHostlist(value['hostname']);
-  return [String(namingKeys.map((name) => value[name]).find((each) => typeof each === 'string') ?? '')];
+  return [entryName(value)];
 }
 
 /** A range states only the addresses of its first node. */
@@ -87,9 +79,9 @@ function comparablePart(entry: PublicSettings, successor: unknown): PublicSettin
 }
 
 function scalarText(value: unknown, key: string): string {
-  return localFileKey.test(key) ? basename(String(value)) : String(value);
+  return isLocalFileKey(key) ? basename(String(value)) : String(value);
 }
 
-function isShowable(text: string, path: SettingPath): boolean {
-  return plainValue.test(text) && !confidentialKey.test(keysOf(path).at(-1) ?? '');
+function canShow(text: string, path: SettingPath): boolean {
+  return isShowable(text, keysOf(path).at(-1) ?? '');
 }

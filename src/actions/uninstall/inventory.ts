@@ -1,5 +1,6 @@
 // What `setup` adds to a host, and which of it `uninstall` removes. Paths and package names are shell patterns.
 
+import {appliedRevisionFile, backlogFile, revisionsDirectory} from '../../base/core/revisions.ts';
 import {generatedSecretsDirectory} from '../../base/core/secret.ts';
 import {galeraTlsDirectory} from '../../base/core/written-files.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
@@ -124,6 +125,8 @@ export const ownFiles: readonly string[] = [
   '/etc/sysctl.d/*-hpcha*.conf',
   '/etc/tmpfiles.d/hpcha*.conf',
   '/var/cache/hpcha*',
+  appliedRevisionFile,
+  backlogFile,
 ];
 
 /**
@@ -133,6 +136,7 @@ export const ownFiles: readonly string[] = [
 export const ownData: readonly string[] = [
   '/etc/hpcha/archive',
   '/etc/hpcha/galera-recovery',
+  revisionsDirectory,
   generatedSecretsDirectory,
   '/etc/hpcha/vip_ssh_host_*',
   '/etc/hpcha/web',

@@ -31,6 +31,7 @@ import {healthPhrases} from './phrases/health.ts';
 import {networksPhrases} from './phrases/networks.ts';
 import {powerPhrases} from './phrases/power.ts';
 import {probesPhrases} from './phrases/probes.ts';
+import {revisionsPhrases} from './phrases/revisions.ts';
 import {runnerPhrases} from './phrases/runner.ts';
 import {sharedPhrases} from './phrases/shared.ts';
 import {statesPhrases} from './phrases/states.ts';
@@ -67,6 +68,7 @@ const allTexts = () => ({
   ...healthPhrases(),
   ...powerPhrases(),
   ...probesPhrases(),
+  ...revisionsPhrases(),
   ...runnerPhrases(),
   ...sharedPhrases(),
   ...statesPhrases(),

@@ -44,10 +44,7 @@ export function localFiles({slurm, web}: ClusterConfig): readonly {readonly key:
 export async function readSiteFiles(config: ClusterConfig): Promise<NonNullable<Snapshot['siteFiles']>> {
   const read = async (path: string) => {
     if ((await stat(path)).size > 1024 * 1024) return {unreadable: '> 1 MiB'};
-    const text = unixText(await readFile(path));
-    const line = text.split('\n').findIndex((each) => notUtf8.test(each.replace(/(^|\s)#[^\0]*$/, '')));
-    if (line >= 0) return {unreadable: `line ${line + 1} is not valid UTF-8; save the file with the encoding UTF-8`};
-    return {text: text.replace(/(?<=[^\n])$/, '\n')};
+    return siteFileOf(await readFile(path));
   };
   return Object.fromEntries(
     await Promise.all(
@@ -57,4 +54,11 @@ export async function readSiteFiles(config: ClusterConfig): Promise<NonNullable<
       ]),
     ),
   );
+}
+
+export function siteFileOf(bytes: Uint8Array): NonNullable<Snapshot['siteFiles']>[string] {
+  const text = unixText(bytes);
+  const line = text.split('\n').findIndex((each) => notUtf8.test(each.replace(/(^|\s)#[^\0]*$/, '')));
+  if (line >= 0) return {unreadable: `line ${line + 1} is not valid UTF-8; save the file with the encoding UTF-8`};
+  return {text: text.replace(/(?<=[^\n])$/, '\n')};
 }

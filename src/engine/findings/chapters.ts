@@ -14,6 +14,7 @@ import {galeraRecoveryRecords} from '../../actions/mariadb/recovery.findings.ts'
 import {lifecycleRecords} from '../../actions/members/lifecycle.findings.ts';
 import {powerRecords} from '../../actions/power/power.findings.ts';
 import {redisOperationRecords} from '../../actions/redis/operations.findings.ts';
+import {revisionRecords} from '../../actions/revisions/revisions.findings.ts';
 import {runRecords} from '../../actions/runs.findings.ts';
 import {slurmSetupRecords} from '../../actions/slurm/deploy.findings.ts';
 import {slurmOperationRecords} from '../../actions/slurm/operations.findings.ts';
@@ -63,7 +64,7 @@ export const chapters = {
   keepalived: {...vipRecords, ...keepalivedRecords, ...vipOperationRecords},
   web: {...webRecords, ...webOperationRecords},
   doctor: doctorRecords,
-  hosts: hostSetupRecords,
+  hosts: {...hostSetupRecords, ...revisionRecords},
   users: userRecords,
   maintenance: maintenanceRecords,
   lifecycle: lifecycleRecords,

@@ -133,6 +133,7 @@ class Runner {
       for (const [name, value] of generated) this.secrets.set(name, value);
     };
     await provide(this.request.plan, this.signal);
+    for (const [name, content] of (await this.deps.revisions?.(this.signal)) ?? []) this.secrets.set(name, content);
     const logs = new PhaseLogs(this.request.plan, controllers, permit, () => this.journal.events());
     const {drill} = this.deps;
     const steps = {
