@@ -98,12 +98,13 @@ class Runner {
   private async lockAndExecute(): Promise<RunEnd> {
     const {plan, runId} = this.request;
     const permit = makePermit(runId, this.request.planHash);
+    const {without = [], unreached = []} = plan;
     const controllers = this.deps.controllers
-      .filter((host) => plan.without?.includes(host) !== true)
+      .filter((host) => !without.includes(host) && !unreached.includes(host))
       .map((host) => this.deps.transport.connection(host));
     const targets = hostsOfPlan(plan).filter((host) => this.deps.controllers.includes(host));
     const record = lockRecord(this.request, this.startedAt);
-    const lock = await acquireLock({record, controllers, targets}, permit, this.signal);
+    const lock = await acquireLock({record, controllers, targets, unreached}, permit, this.signal);
     this.journal.emit({type: 'lock-acquired', controllers: lock.hosts, epoch: lock.epoch});
     const heartbeat = startHeartbeat(lock, this.deps.clock, () => this.lockStatus, this.stops);
     const locked = controllers.filter(({host}) => lock.hosts.includes(host));

@@ -35,6 +35,8 @@ export type LockRequest = {
   readonly controllers: readonly HostConnection[];
   /** The controllers that the plan changes. The run must not start unless all of them are locked. */
   readonly targets: readonly HostName[];
+  /** Further controllers, which are down. They count for the majority, and no time is spent on contacting them. */
+  readonly unreached?: readonly HostName[];
 };
 
 type Attempt =
@@ -138,9 +140,14 @@ async function describeHolderError(request: LockRequest, signal: AbortSignal): P
   });
 }
 
-function assertEnoughLocked({controllers, targets}: LockRequest, attempts: readonly Attempt[]): void {
+function voterCount({controllers, unreached = []}: LockRequest): number {
+  return controllers.length + unreached.length;
+}
+
+function assertEnoughLocked(request: LockRequest, attempts: readonly Attempt[]): void {
+  const {targets} = request;
   const lost = attempts.filter((attempt) => attempt.kind === 'lost');
-  const majority = majorityOf(controllers.length);
+  const majority = majorityOf(voterCount(request));
   const unlockedTargets = lost.filter(({connection}) => targets.includes(connection.host));
   if (attempts.length - lost.length >= majority && unlockedTargets.length === 0) return;
   const what = joinTexts(
@@ -154,7 +161,7 @@ function assertEnoughLocked({controllers, targets}: LockRequest, attempts: reado
       'cannot acquire the cluster lock: it needs {majority} of {count} controllers, including all that the plan changes; {why}',
       {
         majority,
-        count: controllers.length,
+        count: voterCount(request),
         why: what,
       },
     ),
@@ -183,12 +190,9 @@ type AcquiredLock = {
   readonly epoch: number;
 };
 
-function heldLock(
-  {connections, asked, epoch}: AcquiredLock,
-  {record, controllers}: LockRequest,
-  permit: Permit,
-): ClusterLock {
-  const majority = majorityOf(controllers.length);
+function heldLock({connections, asked, epoch}: AcquiredLock, request: LockRequest, permit: Permit): ClusterLock {
+  const {record} = request;
+  const majority = majorityOf(voterCount(request));
   return {
     hosts: connections.map(({host}) => host),
     epoch,
