@@ -119,9 +119,9 @@ function reloadStep(stage: string, on: HostName, title: Step['title'], table: st
  * connect again, so a new connection is tried now.
  */
 export function proveStampSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
-  const [controller] = controllersWith(config, 'glusterfs');
-  if (controller === undefined || !guardsGluster(config)) return [];
-  const operation = verifyCommand(shellProgram('host/passes-guard', glusterName(controller), `${glusterdPort}`));
+  const servers = controllersWith(config, 'glusterfs').map(glusterName);
+  if (servers.length === 0 || !guardsGluster(config)) return [];
+  const operation = verifyCommand(shellProgram('host/passes-guard', `${glusterdPort}`, ...servers));
   return [step({stage, on, title: t('check that the port guard admits this host'), operation})];
 }
 
