@@ -2,14 +2,15 @@
 
 import {applyOverrides, type Finding, isOverridden, sortFindings} from '../base/core/finding.ts';
 import type {Text} from '../base/core/message.ts';
-import type {Danger, Plan, PlanResult, Stage, Step} from '../base/core/plan.ts';
+import type {Plan, PlanResult} from '../base/core/plan.ts';
 import {type ManagedService, managedServices} from '../base/core/service.ts';
 import {type ProbeId, planningProbes} from '../base/core/snapshot.ts';
 import {t} from '../base/text/phrases.ts';
 import {isBuiltByOthers} from '../engine/cluster/ownership.ts';
-import {isController} from '../engine/config/hosts.ts';
 import type {ActionContext} from './action.ts';
-import {checkSftpHostKey} from './archive/host-key.ts';
+import {planAffected} from './change/plan.ts';
+import {startsStoppedUnit} from './change/stopped-units.ts';
+import {describeEdit} from './change/summary.ts';
 import {planDegradedStart} from './degraded-start.ts';
 import {brickDiskNotes} from './glusterfs/brick-disks.ts';
 import {handEditFindings, handEdits} from './hand-edits.ts';
@@ -21,13 +22,10 @@ import {withOfflineBundle} from './offline-bundle.ts';
 import type {Comparison} from './outdated-file/deployed.ts';
 import {withLossesStated} from './outdated-file/losses.ts';
 import {outdatedFileBlockers} from './outdated-file/refusals.ts';
-import {keepingUncomparedPassword} from './outdated-file/secrets.ts';
-import {mergePackageSteps} from './package-step.ts';
-import type {Phase, PhasePart} from './phase.ts';
-import {inSequence, noStages} from './plan-fragment.ts';
-import {plannedHosts} from './platform.ts';
+import type {Phase} from './phase.ts';
+import {combinePhases, notesOf, type PlannedPhase, planBasics} from './phase-plan.ts';
+import {plannedHosts, surveyOf} from './platform.ts';
 import {platformNotes, platformRefusals} from './platform-findings.ts';
-import {withPreflight} from './preflight.ts';
 import {unfinishedWorkBlockers} from './progress-markers.ts';
 import {withReferenceCopies} from './reference-copies.ts';
 import {operatedServices} from './services.ts';
@@ -47,6 +45,7 @@ export type PhaseRange = {
   readonly to: number;
   readonly skip?: readonly number[];
   readonly degraded?: true;
+  /** `change` keeps only the steps that an edit of the file affects. `auto` does so unless there is more to repair. */
   readonly scope?: 'change' | 'auto';
 };
 
@@ -110,9 +109,31 @@ export function planSetup(context: SetupContext, ownWork?: string): PlanResult {
     };
   }
   if (context.input.degraded) return planDegradedStart(context, servicesIn(context.input));
-  const result = planPhases(context);
-  const blockers = result.kind === 'plan' ? maintenanceBlockers(result.plan, context.snapshot) : [];
-  return blockers.length > 0 ? {kind: 'refusal', findings: blockers} : refuseOverwritingHandEdits(result, context);
+  return refuseOverwritingHandEdits(planInScope(context), context);
+}
+
+function planInScope(context: SetupContext): PlanResult {
+  const {snapshot, config, input, applied = []} = context;
+  const [current] = applied;
+  const planAll = () => refuseMaintenance(planPhases(context), context);
+  if (current === undefined || input.scope === undefined || phasesIn(input).length < phases.length) return planAll();
+  // The tests of phase 7 use every service, so an unrelated one could fail the change.
+  const changedPhases = phases.filter((phase) => phase !== verifyPhase);
+  const checksUploads = input.scope === 'auto';
+  const change = () => refuseMaintenance(planAffected({...context, applied, checksUploads}, changedPhases), context);
+  if (input.scope === 'change') return change();
+  const changes = describeEdit(current, snapshot, config);
+  const all = planAll();
+  if (all.kind === 'plan' && (changes.length === 0 || startsStoppedUnit(all.plan, snapshot)))
+    return {kind: 'plan', plan: {...all.plan, changes: [...changes, t('check all settings, and repair what differs')]}};
+  // A host that is in an older revision has missed a change, or its run has failed.
+  const isUnfinished = applied.slice(1).some(({hosts}) => hosts.some((host) => surveyOf(snapshot, host) !== undefined));
+  return changes.length > 0 || isUnfinished ? change() : all;
+}
+
+function refuseMaintenance(result: PlanResult, {snapshot}: SetupContext): PlanResult {
+  const findings = result.kind === 'plan' ? maintenanceBlockers(result.plan, snapshot) : [];
+  return findings.length > 0 ? {kind: 'refusal', findings} : result;
 }
 
 /** Applies the difference between the applied revision and the configuration. */
@@ -128,37 +149,19 @@ function refuseOverwritingHandEdits(result: PlanResult, {snapshot, overrides}: A
     : {kind: 'plan', plan: {...result.plan, notes: [...accepted, ...result.plan.notes]}};
 }
 
-type Planned = {readonly phase: Phase; readonly part: PhasePart};
-
-function buildPlan(context: SetupContext, planned: readonly Planned[], notes: readonly Finding[]): Plan {
+function buildPlan(context: SetupContext, planned: readonly PlannedPhase[], notes: readonly Finding[]): Plan {
   const {snapshot, config, input, overrides} = context;
-  const phaseSteps = mergePackageSteps(planned.flatMap(({part}) => (part.kind === 'part' ? part.steps : [])));
-  const steps = withReferenceCopies(keepingUncomparedPassword(phaseSteps, context), config);
-  const used = new Set(steps.map(({stage}) => stage));
-  const stages = planned.flatMap(stagesOf).filter(({id}) => used.has(id));
-  const opensRepository = planned.some(({phase}) => phase === operatedServices.mariadb.deploy);
-  const firstPhase = planned[0]?.phase.number ?? 0;
+  const {stages, steps} = combinePhases(context, planned);
   const hasAllPhases = planned.length === phases.length;
   return {
     action: hasAllPhases ? 'setup' : 'start',
     title: hasAllPhases
       ? t('set up {cluster}', {cluster: config.cluster.name})
       : t('apply {range} to {cluster}', {range: rangeTitle(planned), cluster: config.cluster.name}),
-    danger: dangerOf(steps, overrides),
-    target: config.cluster.name,
-    failAlone: hostnames(config.nodes.compute_nodes.filter((node) => !isController(config, node))),
+    ...planBasics(config, steps, overrides),
+    stages,
+    steps: withReferenceCopies(steps, config),
     ...(hasAllPhases && {covers: hostnames(plannedHosts(snapshot, config))}),
-    ...inSequence(
-      opensRepository ? checkSftpHostKey(config, firstPhase) : noStages,
-      withPreflight(
-        {stages: canRunPhasesConcurrently(planned) ? assignLanes(stages) : stages, steps},
-        context,
-        firstPhase,
-      ),
-    ),
-    mayLose: t(
-      'Nothing. Existing data is kept, and services that need a restart are restarted on one controller at a time.',
-    ),
     notes: sortFindings([...notes, ...planned.flatMap(({part}) => notesOf(part))]),
     decidedBy: Object.assign({}, {from: input.from, to: input.to}, skipped(input), ...planned.map(decidedBy)),
   };
@@ -169,63 +172,12 @@ function skipped({skip = []}: PhaseRange): {readonly skip?: string} {
   return skip.length === 0 ? {} : {skip: skip.join(' ')};
 }
 
-function rangeTitle(planned: readonly Planned[]): Text {
+function rangeTitle(planned: readonly PlannedPhase[]): Text {
   const names = planned.map(({phase}) => phase.name).join(', ');
   return planned.length === 1 ? t('phase {phase}', {phase: names}) : t('phases {phases}', {phases: names});
 }
 
-/**
- * Phases run concurrently only if phase 0 has installed all packages and the cluster has no users yet (row B7, the
- * first Galera bootstrap). On a cluster in service, restarts of two services must not affect two controllers at the
- * same time.
- */
-function canRunPhasesConcurrently(planned: readonly Planned[]): boolean {
-  return (
-    planned[0]?.phase.number === 0 && planned.some(({part}) => part.kind === 'part' && part.decidedBy['row'] === 'B7')
-  );
-}
-
-function stagesOf({phase, part}: Planned): readonly Stage[] {
-  return part.kind === 'part' ? part.stages.map((stage) => ({...stage, phase: phase.number})) : [];
-}
-
-/**
- * Assigns lanes in two groups. Gluster, MariaDB, Redis and the web files are independent of each other. After them, so
- * are the Slurm daemons and keepalived. The first Slurm stages have no lane, and separate the two groups.
- */
-function assignLanes(stages: readonly Stage[]): readonly Stage[] {
-  const slurmFilesIndex = stages.findIndex(({id}) => id === 'slurm-ground');
-  // `mariadb-recovery` needs the executable, whose upload would hold up the lane of MariaDB.
-  const isInFirstGroup = ({id, phase = 0}: Stage) =>
-    (phase >= 1 && phase <= 3 && id !== 'mariadb-recovery') || id === 'web-files';
-  const isInSecondGroup = (stage: Stage) =>
-    slurmFilesIndex >= 0 && stages.indexOf(stage) > slurmFilesIndex && (stage.phase ?? 0) <= 5;
-  const rank = (stage: Stage) => (stage.phase === 0 ? 0 : isInFirstGroup(stage) ? 1 : 2);
-  return stages
-    .toSorted((a, b) => rank(a) - rank(b))
-    .map((stage) =>
-      isInFirstGroup(stage) || isInSecondGroup(stage) ? {...stage, lane: phases[stage.phase ?? 0]?.name ?? ''} : stage,
-    );
-}
-
-function notesOf(part: PhasePart): readonly Finding[] {
-  return part.kind === 'refusal' ? part.findings : part.notes;
-}
-
-function decidedBy({phase, part}: Planned): Readonly<Record<string, string | number | boolean>> {
+function decidedBy({phase, part}: PlannedPhase): Readonly<Record<string, string | number | boolean>> {
   if (part.kind !== 'part') return {};
   return Object.fromEntries(Object.entries(part.decidedBy).map(([key, value]) => [`${phase.name}.${key}`, value]));
-}
-
-/** A restart is disruptive even if checks guard it. An override always requires the destructive confirmation. */
-function dangerOf(steps: readonly Step[], overrides: readonly string[]): Danger {
-  if (overrides.length > 0) return 'destructive';
-  return steps.some(({operation}) => operation.kind === 'restart' && isNoticedByUsers(operation.unit))
-    ? 'disruptive'
-    : 'safe';
-}
-
-/** Users do not notice a restart of chrony or of our own units, such as the firewall. */
-function isNoticedByUsers(unit: string): boolean {
-  return !unit.startsWith('hpcha-') && unit !== 'chrony.service';
 }

@@ -1,6 +1,8 @@
 // The lines around the steps of a plan: counts and risk above them, and how to run it below them.
 
+import type {Text} from '../base/core/message.ts';
 import type {Plan} from '../base/core/plan.ts';
+import {t} from '../base/text/phrases.ts';
 import type {ConsoleState} from '../terminal/state/console-state.ts';
 import type {PlanLayer} from '../terminal/state/layers.ts';
 import type {StepPreview} from '../terminal/state/summaries.ts';
@@ -21,6 +23,7 @@ export function planHead(
   return [
     ...evidenceRows(layer, style, width),
     ...overrideRows(layer, style, width),
+    ...changeRows(plan, style, width),
     [span(countLine(plan, preview, style))],
     ...riskLines.map((line): Row => [span(line, riskTone)]),
     ...hiddenRows(preview, layer, style),
@@ -28,6 +31,17 @@ export function planHead(
     ...(allSame(plan, preview) ? [[span(style.text('plan.all-same'), 'ok')] satisfies Row] : []),
     [],
   ];
+}
+
+const maxChangeRows = 8;
+
+/** The last line names the restarts, so it is shown however many changes precede it. */
+function changeRows({changes = []}: Plan, style: Style, width: number): readonly Row[] {
+  const linesOf = (texts: readonly Text[]) => texts.flatMap((text) => wrap(style.read(text), width));
+  const [settings, last] = [linesOf(changes.slice(0, -1)), linesOf(changes.slice(-1))];
+  const omitted = settings.length - maxChangeRows;
+  const rest = omitted > 0 ? [style.read(t('and {count} more', {count: omitted}))] : [];
+  return [...settings.slice(0, maxChangeRows), ...rest, ...last].map((line) => [span(line, 'strong')]);
 }
 
 /** Explains that this plan only collects evidence, after which the action is planned again. */

@@ -6,11 +6,11 @@ export const hostSetupRecords = defineFindings({
   ControllerUnseen: refusal({
     en: [
       '{host} could not be checked ({why}). It may still be running, so the operation cannot proceed without it.',
-      'Restore the connection, then try again.',
+      'Restore the connection, then try again. If the controller has failed for good, run hpcha-tui node replace {host}.',
     ],
     ko: [
       '{host}을(를) 확인할 수 없습니다({why}). 실행 중일 수 있으므로 이 컨트롤러를 빼고 진행하지 않습니다.',
-      '연결을 복구한 뒤 다시 실행하십시오.',
+      '연결을 복구한 뒤 다시 실행하십시오. 복구할 수 없는 장애라면 hpcha-tui node replace {host} 명령을 실행하십시오.',
     ],
     override: {
       scope: 'host',

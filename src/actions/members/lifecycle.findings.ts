@@ -7,6 +7,26 @@ export const lifecycleRecords = defineFindings({
     en: ['An earlier operation has not finished.', 'Resume it first: hpcha-tui {command}'],
     ko: ['이전 운영 작업이 끝나지 않았습니다.', '먼저 이어서 실행하십시오: hpcha-tui {command}'],
   }),
+  ChangeNeedsAllControllers: refusal({
+    en: [
+      '{host} is down, and this change needs every controller: {changes}.',
+      'Wait until it is back, or replace it with hpcha-tui node replace {host}. Users, partitions, limits, compute nodes, alerts and the portal can be changed meanwhile.',
+    ],
+    ko: [
+      '{host}이(가) 다운되었으며 이 변경에는 모든 컨트롤러가 필요합니다: {changes}.',
+      '복귀할 때까지 기다리거나 hpcha-tui node replace {host} 명령으로 교체하십시오. 사용자, 파티션, 제한, 계산 노드, 알림, 포털 설정은 그동안에도 변경할 수 있습니다.',
+    ],
+  }),
+  ControllerLeftOut: notice({
+    en: [
+      '{host} is down, so this change leaves it out.',
+      'It gets the change when it returns. If it will not return, run hpcha-tui node replace {host}.',
+    ],
+    ko: [
+      '{host}이(가) 다운되어 이번 변경에서 제외합니다.',
+      '복귀하면 변경 사항이 적용됩니다. 복귀할 수 없다면 hpcha-tui node replace {host} 명령을 실행하십시오.',
+    ],
+  }),
   RotationUnfinished: refusal({
     en: ['The rotation of {secret} has not finished.', 'Finish it first: hpcha-tui rotate {secret}'],
     ko: ['{secret} 교체가 끝나지 않았습니다.', '먼저 교체를 마치십시오: hpcha-tui rotate {secret}'],

@@ -1,5 +1,6 @@
 // Plans `node add`, `node replace` and `node remove`. Each is the plan of `setup` for the new list of hosts, plus the
-// stages that `setup` never runs on its own. The command (cli/node.ts) edits the configuration file, and passes
+// stages that `setup` never runs on its own. For compute nodes, only the steps that they affect remain.
+// The command (cli/node.ts) edits the configuration file, and passes
 // `node replace OLD --with NEW` as "add NEW, remove OLD". It saves the file after the confirmation, or for `remove`
 // after the run has succeeded.
 //
@@ -14,7 +15,7 @@ import type {Text} from '../../base/core/message.ts';
 import type {Plan, PlanResult} from '../../base/core/plan.ts';
 import {compressHostlist} from '../../base/core/slurm-hostlist.ts';
 import {t} from '../../base/text/phrases.ts';
-import type {ActionContext} from '../action.ts';
+import type {ActionContext, AppliedRevision} from '../action.ts';
 import {criticalFinding} from '../common-findings.ts';
 import {extendSetup} from '../extension-points.ts';
 import {ignoringDeployed} from '../outdated-file/deployed.ts';
@@ -24,7 +25,7 @@ import {inSequence, noStages, type PlanFragment} from '../plan-fragment.ts';
 import {distributionOn, surveyOf} from '../platform.ts';
 import {platformNotes} from '../platform-findings.ts';
 import {splitPreflight} from '../preflight.ts';
-import {allPhases, planSetup} from '../setup.ts';
+import {allPhases, planChange, planSetup} from '../setup.ts';
 import {describeChange, type MembershipChange, type MembershipInput} from './change.ts';
 import {type LeaseRebuild, planLeaseRebuild, promoteRedisReplica} from './from-minority.ts';
 import {membershipBlockers} from './refusals.ts';
@@ -114,6 +115,12 @@ function comparisonOf({snapshot, target, input}: MembershipChange) {
   return {snapshot: ignoringDeployed(snapshot, input.added), config: target, leaving: input.removed};
 }
 
+/** A node that was reinstalled under its old name needs every step again. */
+function withoutAddedHosts({applied = [], input}: MembershipChange): readonly AppliedRevision[] {
+  const added = new Set(input.added);
+  return applied.map((revision) => ({...revision, hosts: revision.hosts.filter((host) => !added.has(host))}));
+}
+
 type Checked = {
   readonly volume: VolumeChange;
   readonly lease: LeaseRebuild;
@@ -126,7 +133,9 @@ function planWithSetup(change: MembershipChange, {volume, lease, isFromMinority,
   const maintenance = planMaintenanceOfRemovedController(change);
   if (maintenance?.kind === 'refusal') return maintenance;
   const comparison = comparisonOf({...change, snapshot: volume.snapshot});
-  const setup = planSetup({...change, ...comparison, input: allPhases});
+  const setup = change.changesControllers
+    ? planSetup({...change, ...comparison, input: allPhases})
+    : planChange({...change, ...comparison, applied: withoutAddedHosts(change)});
   if (setup.kind !== 'plan') return setup;
   const hasUsableAddedHost = input.added.some((host) => distributionOn(snapshot, host) !== undefined);
   if (input.added.length > 0 && !hasUsableAddedHost)

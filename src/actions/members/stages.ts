@@ -43,7 +43,7 @@ export function checkThenDrain(
   {snapshot, config, target, removedComputeNodes}: MembershipChange,
   preflight: PlanFragment,
 ): PlanFragment {
-  const [on] = hostnames(controllersWith(target, 'slurm'));
+  const on = hostnames(controllersWith(target, 'slurm')).find((host) => surveyOf(snapshot, host) !== undefined);
   // After a run that failed late, Slurm no longer knows the removed nodes.
   const isStillInSlurm = readingValue(snapshot.shared.slurmCluster)?.nodesTotal !== slurmNodes(target).length;
   const removed = new Set(removedComputeNodes);

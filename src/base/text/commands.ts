@@ -31,6 +31,14 @@ export const runText = defineTexts({
     en: 'no plan could be made after collecting evidence {times} times: {why}\n  do: run the command again; hpcha-tui runs list shows the runs that collected evidence\n',
     ko: '상태 정보를 {times}번 수집했지만 계획을 만들지 못했습니다: {why}\n  조치: 같은 명령을 다시 실행하십시오. 수집 기록은 hpcha-tui runs list에 있습니다\n',
   },
+  stepCount: {
+    en: 'steps: {steps}, checks: {checks}, hosts: {hosts}. --dry-run shows what each step would change.',
+    ko: '스텝 {steps}개, 점검 {checks}개, 서버 {hosts}대. 스텝별 변경 내용은 --dry-run으로 확인할 수 있습니다.',
+  },
+  diffsOmitted: {
+    en: 'The differences in the files are long, so they are left out. --verbose prints them.',
+    ko: '파일의 변경 내용이 길어 생략했습니다. --verbose로 출력할 수 있습니다.',
+  },
   dryRun: {en: 'dry run; nothing was changed. Expected result:', ko: '모의 실행, 변경 사항 없음. 예상 결과:'},
   started: {
     en: 'run {run}: {title} ({steps} steps, by {actor}{because})',

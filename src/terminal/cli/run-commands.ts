@@ -7,6 +7,7 @@ import {addRunFlags} from './run/run-flags.ts';
 export function addRunCommands(program: Command, bind: Bind): void {
   bind(
     addRunFlags(program.command('setup'))
+      .option('--all')
       .option('--nodes <list>')
       .option('--skip-base')
       .option('--skip-multihead')

@@ -34,7 +34,10 @@ export function setupRange(options: CommandOptions): PhasesInput {
       what: t('--skip-base and --skip-multihead together skip every phase'),
     });
   }
-  return withoutSkipped({from: skipBase ? 1 : 0, to: skipMultihead ? 0 : 7}, options);
+  const range = withoutSkipped({from: skipBase ? 1 : 0, to: skipMultihead ? 0 : 7}, options);
+  // An operator who selects phases or nodes wants all their settings checked.
+  const isSelection = skipBase || skipMultihead || range.skip !== undefined || options['nodes'] !== undefined;
+  return isSelection || options['all'] === true ? range : {...range, scope: 'auto'};
 }
 
 export async function runStart(io: CliIo, options: CommandOptions): Promise<number> {

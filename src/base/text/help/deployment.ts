@@ -8,10 +8,14 @@ export const deploymentHelp: HelpTable = {
   setup: {
     summary: {en: 'deploy the cluster, or apply configuration changes', ko: '클러스터 배포 또는 설정 변경 적용'},
     description: {
-      en: 'Install and configure all services on all hosts (phases 0 to 7). Run it again after you edit the configuration or fix a failure. It is idempotent: completed work is skipped.',
-      ko: '모든 서버에 모든 서비스를 설치하고 설정합니다(0~7단계). 설정을 고쳤거나 실패 원인을 해결했으면 다시 실행하십시오. 이미 완료된 부분은 건너뜁니다.',
+      en: 'Install and configure all services on all hosts (phases 0 to 7). After an edit of the configuration, it applies only that change, even while a minority of the controllers is down. Without an edit, it checks all settings and repairs what differs.',
+      ko: '모든 서버에 모든 서비스를 설치하고 설정합니다(0~7단계). 설정을 고친 뒤에는 그 변경만 적용하며, 과반수의 컨트롤러만 동작해도 됩니다. 고친 것이 없으면 모든 설정을 확인하고 다른 부분을 복구합니다.',
     },
     inputs: {
+      '--all': {
+        en: 'check and repair all settings, also after an edit',
+        ko: '설정을 고친 뒤에도 모든 설정을 확인하고 복구',
+      },
       '--nodes': {en: 'limit the compute nodes to this list', ko: '계산 노드를 이 목록으로 한정'},
       '--skip-base': {en: 'skip phase 0, which prepares the hosts', ko: '서버를 준비하는 0단계 제외'},
       '--skip-multihead': {

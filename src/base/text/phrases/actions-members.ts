@@ -1,10 +1,21 @@
-// Korean translations of the phrases in src/actions/members, keyed by their English template.
+// Korean translations of the phrases in src/actions/members and src/actions/change, keyed by their English template.
 
 import {definePhrases} from '../../core/message-catalogue.ts';
 
 export const actionsMembersPhrases = definePhrases(() => ({
   'No data. The cluster cannot tolerate another controller failure until the run finishes. Slurm accepts no new jobs for several seconds; running jobs continue.':
     '데이터는 잃지 않습니다. 실행이 끝날 때까지 다른 컨트롤러의 장애는 허용되지 않습니다. Slurm은 몇 초간 새 작업을 받지 않으며 실행 중인 작업은 계속됩니다.',
+  'change {cluster}': '{cluster} 변경',
+  'add {setting}': '{setting} 추가',
+  'set {setting}': '설정: {setting}',
+  'change {setting}': '변경: {setting}',
+  'remove the entry {setting}': '{setting} 항목 제거',
+  'unset or disable {setting}': '{setting} 설정 해제',
+  'change the secret {setting}': '비밀 값 {setting} 변경',
+  'install the edited {path}': '수정된 {path} 설치',
+  'restart nothing': '재시작하는 서비스 없음',
+  'restart the services {units}': '서비스 재시작: {units}',
+  'check all settings, and repair what differs': '모든 설정을 확인하고 다른 부분을 복구',
   'add {hosts} to the cluster': '{hosts}을(를) 클러스터에 추가',
   'remove {hosts} from the cluster': '클러스터에서 {hosts} 제거',
   'replace {old} with {host}': '{old}을(를) {host}(으)로 교체',

@@ -21,7 +21,9 @@ export async function dryRun(
 ): Promise<number> {
   const {io, loaded, transport} = session;
   const {plan} = answer;
-  const controllers = loaded.config.nodes.controllers.map(({hostname}) => hostname);
+  const controllers = loaded.config.nodes.controllers
+    .map(({hostname}) => hostname)
+    .filter((host) => plan.unreached?.includes(host) !== true);
   const inspector = (host: string) => transport.connection(host).inspector;
   const previews = await previewPlan(
     plan,
@@ -35,7 +37,7 @@ export async function dryRun(
       const operation = operationJson(plan, step, index);
       return {id, on, title, stage, operation, would, diff: diff ?? null, why: why ?? null};
     });
-    const {action, title, danger, target, stages, mayLose, notes, evidence} = plan;
+    const {action, title, danger, target, stages, mayLose, notes, evidence, changes} = plan;
     const head = {
       schema: 1,
       dryRun: true,
@@ -47,15 +49,17 @@ export async function dryRun(
       mayLose,
       notes,
       stages,
+      ...(changes === undefined ? {} : {changes}),
       ...(evidence === undefined ? {} : {evidence}),
     };
     io.stdout(`${JSON.stringify({...head, steps, counts})}\n`);
     return counts.failed > 0 ? 1 : 0;
   }
-  io.stdout(planText(plan, language));
+  const {verbose} = invocation.options;
+  io.stdout(planText(plan, language, verbose));
   if (answer.kind === 'needs-evidence')
     io.stdout(`${runText(language, 'evidence', {why: translate(answer.why, language)})}\n`);
-  io.stdout(previewText(plan, previews, language));
+  io.stdout(previewText(plan, previews, language, verbose));
   io.stdout(`${runText(language, 'dryRun')}\n${countsLine(counts)}\n`);
   return counts.failed > 0 ? 1 : 0;
 }

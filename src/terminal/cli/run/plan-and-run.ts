@@ -21,7 +21,7 @@ import {firstPasswordText} from './first-password.ts';
 import {attachRun} from './follow-run.ts';
 import type {Invocation, Planned} from './invocation.ts';
 import {loginErrorOf} from './login-error.ts';
-import {evidenceLines, lossText, noteText, planText, refusalText} from './plan-text.ts';
+import {changeLines, evidenceLines, lossText, noteText, planText, refusalText} from './plan-text.ts';
 import type {Session} from './session.ts';
 import {withSession} from './session.ts';
 
@@ -166,9 +166,11 @@ export async function runPlan(
 function showPlan(io: CliIo, plan: Plan, answer: Planned, language: Language, invocation: Invocation): void {
   if (answer.kind === 'needs-evidence')
     io.stderr(`${runText(language, 'evidenceFirst', {why: translate(answer.why, language)})}\n`);
-  if (!invocation.flags.yes || invocation.options.verbose) io.stderr(planText(plan, language));
+  const {verbose} = invocation.options;
+  if (!invocation.flags.yes || verbose) io.stderr(planText(plan, language, verbose));
   else {
-    for (const line of [...evidenceLines(plan.evidence, language), lossText(plan, language)]) io.stderr(`${line}\n`);
+    const lines = [...evidenceLines(plan.evidence, language), ...changeLines(plan, language), lossText(plan, language)];
+    for (const line of lines) io.stderr(`${line}\n`);
     for (const note of plan.notes) if (note.level !== 'info') io.stderr(`${noteText(note, language)}\n`);
   }
 }

@@ -13,16 +13,31 @@ import {findingText} from '../../../engine/findings/catalogue.ts';
 import type {StepPreview} from '../../../engine/runner/preview.ts';
 import {nextStepLines} from '../next-step-lines.ts';
 
-/** One line per stage, with its hosts and its number of steps. */
-export function planText(plan: Plan, language: Language): string {
+/** A preview that is longer is abbreviated, unless --verbose asks for all of it. */
+const maxPreviewLines = 200;
+
+/** The summary of the changes if the plan has one, or else one line per stage with its hosts and its number of steps. */
+export function planText(plan: Plan, language: Language, isVerbose = false): string {
+  const listsStages = plan.changes === undefined || isVerbose;
   const lines = [
     ...evidenceLines(plan.evidence, language),
     `${translate(plan.title, language)} — ${runText(language, plan.danger)}`,
-    ...plan.stages.map((stage) => stageText(plan, stage, language)),
+    ...changeLines(plan, language),
+    ...(listsStages ? plan.stages.map((stage) => stageText(plan, stage, language)) : [stepCountText(plan, language)]),
     lossText(plan, language),
     ...plan.notes.map((note) => noteText(note, language)),
   ];
   return `${lines.join('\n')}\n`;
+}
+
+export function changeLines({changes = []}: Plan, language: Language): readonly string[] {
+  return changes.map((change) => `  ${translate(change, language)}`);
+}
+
+function stepCountText({steps}: Plan, language: Language): string {
+  const checks = steps.filter(({operation}) => operation.kind === 'verify').length;
+  const hosts = new Set(steps.map(({on}) => on)).size;
+  return runText(language, 'stepCount', {steps: steps.length - checks, checks, hosts});
 }
 
 export function lossText({mayLose}: Plan, language: Language): string {
@@ -74,16 +89,35 @@ function showsOverrideHint(findings: readonly Finding[], at: number, language: L
 }
 
 /** Every step that would change something, with its diff, in the plan's order. */
-export function previewText(plan: Plan, previews: readonly StepPreview[], language: Language): string {
-  const lines: string[] = [];
-  for (const stage of plan.stages) {
-    const shown = previews.filter(({step, would}) => step.stage === stage.id && would !== 'nothing');
-    if (shown.length === 0) continue;
-    const rolling = stage.mode === 'rolling' ? ` (${runText(language, 'rolling')})` : '';
-    lines.push(`── ${phaseLabel(stage, language)}${translate(stage.title, language)}${rolling}`);
-    for (const preview of isLarge(plan) ? folded(shown) : shown) lines.push(...previewLines(preview, language));
-  }
-  return lines.length === 0 ? '' : `${lines.join('\n')}\n`;
+export function previewText(
+  plan: Plan,
+  previews: readonly StepPreview[],
+  language: Language,
+  isVerbose = false,
+): string {
+  const byStage = Map.groupBy(
+    previews.filter(({would}) => would !== 'nothing'),
+    ({step}) => step.stage,
+  );
+  const linesOf = (abbreviate: (own: readonly StepPreview[]) => readonly StepPreview[]): readonly string[] =>
+    plan.stages.flatMap((stage) => {
+      const own = byStage.get(stage.id);
+      if (own === undefined) return [];
+      const rolling = stage.mode === 'rolling' ? ` (${runText(language, 'rolling')})` : '';
+      const heading = `── ${phaseLabel(stage, language)}${translate(stage.title, language)}${rolling}`;
+      return [heading, ...abbreviate(own).flatMap((preview) => previewLines(preview, language))];
+    });
+  const asText = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
+  const whole = linesOf(isLarge(plan) ? folded : (own) => own);
+  if (isVerbose || whole.length <= maxPreviewLines) return asText(whole);
+  const merged = linesOf(folded);
+  if (merged.length <= maxPreviewLines) return asText(merged);
+  return asText([...linesOf((own) => folded(own.map(withoutDetail))), runText(language, 'diffsOmitted')]);
+}
+
+/** The reason for a failure is never left out. */
+function withoutDetail(preview: StepPreview): StepPreview {
+  return preview.would === 'fail' ? preview : {step: preview.step, would: 'change'};
 }
 
 /** The counts of a dry run, in the form of a real run's counts. */
@@ -101,12 +135,10 @@ export function previewCounts(previews: readonly StepPreview[]): RunCounts {
 function previewLines({step, would, diff, why}: StepPreview, language: Language): readonly string[] {
   const mark = would === 'fail' ? '✖' : '~';
   const detail = would === 'later' ? runText(language, 'seenLater', {why: why ?? ''}) : (why ?? diff ?? '');
+  const text = translate(detail, language).trimEnd();
   return [
     `   ${mark} ${step.on.padEnd(10)} ${translate(step.title, language)}`,
-    ...translate(detail, language)
-      .trimEnd()
-      .split('\n')
-      .map((line) => `       ${line}`),
+    ...(text === '' ? [] : text.split('\n').map((line) => `       ${line}`)),
   ];
 }
 

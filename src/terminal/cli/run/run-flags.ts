@@ -51,6 +51,7 @@ export type PhasesInput = {
   readonly to: number;
   readonly skip?: string;
   readonly degraded?: true;
+  readonly scope?: 'auto';
 };
 
 /** Applies `--skip-phase` to a range. Throws a usage error if no phase remains. */
