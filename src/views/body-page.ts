@@ -2,13 +2,14 @@
 
 import {topLayer} from '../terminal/state/console-state.ts';
 import {acknowledgePage} from './acknowledge-page.ts';
-import {actionsPage, choosePage, fieldPage} from './actions-page.ts';
+import {actionsPage} from './actions-page.ts';
 import {commandsPage} from './commands-page.ts';
 import {confirmPage} from './confirm-page.ts';
 import {controllerPage} from './controller-page.ts';
 import {drillPage} from './drill-page.ts';
 import {eventsPage} from './events-page.ts';
 import {evidencePage} from './evidence-page.ts';
+import {formPage} from './form-page.ts';
 import {helpPage} from './help-page.ts';
 import {incidentPage, incidentsPage} from './incidents-page.ts';
 import {logsPage} from './logs-page.ts';
@@ -89,9 +90,8 @@ function pageOfLayer(context: PageContext): Page {
     case 'actions':
       return actionsPage(context, layer);
     case 'choose':
-      return choosePage(context, layer);
     case 'field':
-      return fieldPage(context, layer);
+      return formPage(context, layer);
     case 'logs':
       return logsPage(context, layer, false);
     case 'log-filter': {

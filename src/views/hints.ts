@@ -6,6 +6,7 @@ import {type CommandEntry, commandsIn} from '../terminal/keys/command-table.ts';
 import {keyName} from '../terminal/keys/key-press.ts';
 import {keyTextId} from '../terminal/keys/key-text.ts';
 import {type ConsoleState, topLayer} from '../terminal/state/console-state.ts';
+import {fieldOffers} from '../terminal/state/field-offers.ts';
 import type {Layer, PlanLayer} from '../terminal/state/layers.ts';
 import {findingsOnTop} from '../terminal/state/lists.ts';
 import {planOf} from '../terminal/state/reduce-plan.ts';
@@ -56,6 +57,7 @@ function isUseful(entry: CommandEntry, state: ConsoleState): boolean {
   if (state.replay !== null && (entry.id === 'operate' || entry.id === 'phases')) return false;
   if (entry.id === 'jobs' || entry.id === 'nodes')
     return state.replay === null && !isDialog(layer.kind) && layer.kind !== entry.id && !isRunPage(layer.kind);
+  if (entry.id === 'next-offer') return layer.kind === 'field' && fieldOffers(state, layer).length > 0;
   if (entry.id === 'down') return isScrolledText(layer.kind);
   if (entry.id === 'drill') return layer.kind !== 'drill' && state.run?.drill != null;
   if (entry.id === 'sites') return state.sites.length > 1;

@@ -33,6 +33,8 @@ export const commandIds = [
   'incidents',
   'sites',
   'complete',
+  'next-offer',
+  'previous-offer',
   'older',
   'newer',
   'erase-word',

@@ -84,6 +84,8 @@ export const commandTable: readonly CommandEntry[] = [
   {id: 'undo', scopes: ['run', 'step', 'commands'], keys: ['u'], hint: 8},
   {id: 'cancel-run', scopes: ['run', 'drill'], keys: ['c'], hint: 5},
   {id: 'next-field', scopes: ['confirm'], keys: ['tab', 'shift+tab', 'down', 'up'], hint: 2},
+  {id: 'next-offer', scopes: ['field'], keys: ['down', 'tab'], hint: 2},
+  {id: 'previous-offer', scopes: ['field'], keys: ['up', 'shift+tab']},
   {id: 'complete', scopes: ['command'], keys: ['tab'], hint: 2},
   {id: 'older', scopes: ['command'], keys: ['up'], hint: 3},
   {id: 'newer', scopes: ['command'], keys: ['down']},

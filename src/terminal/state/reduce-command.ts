@@ -7,6 +7,7 @@ import {acknowledge} from './alerts.ts';
 import type {ConsoleEvent, Extent} from './console-event.ts';
 import {type ConsoleState, notify, openPage, popLayer, pushLayer, replaceTop, topLayer} from './console-state.ts';
 import {indexOfItem, moveColumn, moveCursor} from './cursor.ts';
+import {takeOffer} from './field-offers.ts';
 import {atStart, type LayerOf} from './layers.ts';
 import {currentSortOrder, orderText} from './list-order.ts';
 import {findingByKey} from './lists.ts';
@@ -120,6 +121,9 @@ function reduceDialogs(state: ConsoleState, id: CommandId, extent: Extent): Redu
       return confirmDialog(state);
     case 'submit':
       return submitConfirmation(state);
+    case 'next-offer':
+    case 'previous-offer':
+      return withoutEffects(takeOffer(state, id === 'next-offer' ? 1 : -1));
     case 'next-field':
       return withoutEffects(nextField(state));
     case 'commands':

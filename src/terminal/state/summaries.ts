@@ -25,6 +25,8 @@ export type ConsoleSummary = {
   readonly computeNodes: number;
   /** The names offered in a choice of compute nodes, at most `nodeNameLimit`. */
   readonly nodes: readonly string[];
+  /** Absent in older recordings. */
+  readonly partitions?: readonly string[];
   readonly phases: readonly PhaseSummary[];
   /** The actions offered in menus and as fixes. The console has no built-in actions. */
   readonly actions: readonly ActionForm[];

@@ -101,6 +101,13 @@ export const keyTexts = {
   'help.sort': {en: 'change the sort order', ko: '정렬 순서 변경'},
   'hint.complete': {en: 'complete', ko: '완성'},
   'help.complete': {en: 'complete the word, or list the completions', ko: '자동 완성, 또는 후보 보기'},
+  'hint.next-offer': {en: 'pick from the list', ko: '목록에서 선택'},
+  'help.next-offer': {en: 'take the next host or partition of the list', ko: '목록의 다음 호스트나 파티션 선택'},
+  'hint.previous-offer': {en: 'previous', ko: '이전'},
+  'help.previous-offer': {
+    en: 'take the previous host or partition of the list',
+    ko: '목록의 이전 호스트나 파티션 선택',
+  },
   'hint.older': {en: 'older', ko: '이전'},
   'help.older': {en: 'recall the previous command', ko: '이전 명령'},
   'hint.newer': {en: 'newer', ko: '다음'},

@@ -138,6 +138,7 @@ export function consoleSummary({config}: LoadedConfig, actor: string): ConsoleSu
     nodes: slurmNodes(config)
       .slice(0, nodeNameLimit)
       .map(({hostname}) => hostname),
+    partitions: config.slurm.partitions.map(({name}) => name),
     actions: [...forms, ...terminalForms([...rotations.keys()])],
     phases: phases.map(({number, name, title}) => ({number, name, title})),
   };
