@@ -1,4 +1,4 @@
-// Installs the health checks of a compute node, and the slurm.conf settings that run them.
+// Installs the health checks of a compute node with its job scripts and the slurm.conf settings that run them.
 
 import {programText} from '../../assets.ts';
 import {
@@ -20,6 +20,7 @@ import {slurmUid} from '../slurm/deploy-accounts.ts';
 import {fence} from '../slurm/lease/deploy-fence.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {siteSlurmValue} from '../slurm/site-text.ts';
+import {createsJobDirectories, jobDirectoryScript, jobScriptOptions, jobScripts} from '../software/job-scripts.ts';
 import {scriptsDirectory, systemdDirectory} from '../web/paths.ts';
 import {chains, definesNodes, healthScript, noHold, prologScript} from './site-programs.ts';
 
@@ -43,6 +44,7 @@ export function nodeHealthOptions(
     ...(setsProlog && {Prolog: hasSiteProlog ? prologs.withSite : prologs.alone}),
     // A job is not at fault for a dead mount, so it waits for another node. A site's prolog may rely on the hold.
     ...(setsProlog && isUnset('SchedulerParameters') && !hasSiteProlog && {SchedulerParameters: noHold}),
+    ...jobScriptOptions(snapshot, config),
   };
 }
 
@@ -55,17 +57,20 @@ export function nodeHealthSteps(
   const percent = config.health?.max_drained_percent ?? defaultMaxDrainedPercent;
   const maxDrained = Math.ceil((slurmNodes(config).length * percent) / 100);
   const shared = {maxDrained, slurmUid: slurmUid(snapshot, config)};
+  const jobDirectory = createsJobDirectories(snapshot, config) ? jobDirectoryScript : null;
+  const jobFiles = jobScripts(snapshot, config);
   const prolog = (path: string, siteProlog: string | null): RootFile =>
-    script(path, render('health/node-prolog.sh', {health: healthScript, siteProlog}));
+    script(path, render('health/node-prolog.sh', {health: healthScript, jobDirectory, siteProlog}));
   const prologFiles = [prolog(prologs.alone, null), prolog(prologs.withSite, `${slurmPaths(config).etc}/prolog`)];
-  const chainFiles = chains(snapshot, config).map(({path, isProlog, siteProgram}) =>
-    isProlog
-      ? prolog(path, siteProgram)
-      : script(path, render('health/node-and-site-health.sh', {health: healthScript, siteProgram})),
-  );
+  const chainFiles = chains(snapshot, config).flatMap(({setting, path, siteProgram}) => {
+    if (setting === 'Prolog') return prolog(path, siteProgram);
+    if (setting !== 'HealthCheckProgram') return [];
+    return script(path, render('health/node-and-site-health.sh', {health: healthScript, siteProgram}));
+  });
   return nodes.map((node) =>
     filesStep(stage, node.hostname, t('install the node health checks'), [
       script(healthScript, render('health/node-health.sh', {...scriptData(snapshot, config, node), ...shared})),
+      ...jobFiles,
       ...prologFiles,
       ...chainFiles,
     ]),

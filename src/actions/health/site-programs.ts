@@ -1,7 +1,7 @@
-// Keeps the health checks of the nodes beside a site's own HealthCheckProgram, Prolog and SchedulerParameters. Slurm
-// takes one program for each, so slurm.conf names a script that runs ours and then the site's.
+// Keeps our scripts on the nodes beside a site's own HealthCheckProgram, Prolog, Epilog, TaskProlog and
+// SchedulerParameters. Slurm takes one program for each, so slurm.conf names a script that runs ours and the site's.
 
-import {slurmEntities, slurmLines, slurmLineText, slurmValue} from '../../base/core/slurm-conf.ts';
+import {sameKey, slurmEntities, slurmLines, slurmLineText, slurmValue} from '../../base/core/slurm-conf.ts';
 import type {Snapshot} from '../../base/core/snapshot.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {siteSlurmText} from '../slurm/site-text.ts';
@@ -11,7 +11,20 @@ export const healthScript = `${scriptsDirectory}/node-health`;
 export const prologScript = `${scriptsDirectory}/node-prolog`;
 export const noHold = 'nohold_on_prolog_fail';
 
-export type Chain = {readonly path: string; readonly isProlog: boolean; readonly siteProgram: string};
+export const ourPrograms = {
+  HealthCheckProgram: healthScript,
+  Prolog: prologScript,
+  Epilog: `${scriptsDirectory}/node-epilog`,
+  TaskProlog: `${scriptsDirectory}/task-prolog`,
+};
+const programSettings = ['HealthCheckProgram', 'Prolog', 'Epilog', 'TaskProlog'] as const;
+const rewrittenLine = new RegExp(`^ *(${programSettings.join('|')}|SchedulerParameters) *=[^\\\\\\n]*$`, 'gim');
+
+export type Chain = {
+  readonly setting: (typeof programSettings)[number];
+  readonly path: string;
+  readonly siteProgram: string;
+};
 
 /** The nodes that the site defines in its own words do not get our scripts. */
 export function definesNodes(snapshot: Snapshot, config: ClusterConfig): boolean {
@@ -31,13 +44,13 @@ export function chains(snapshot: Snapshot, config: ClusterConfig): readonly Chai
 
 /** The script's name contains the site's path, so a file that `discover` made from slurm.conf does not lose it. */
 function chainOf(key: string, value: string): Chain | undefined {
-  if (!/^(Prolog|HealthCheckProgram)$/i.test(key)) return undefined;
-  const isProlog = /^Prolog$/i.test(key);
-  const ours = isProlog ? prologScript : healthScript;
+  const setting = programSettings.find((each) => sameKey(each, key));
+  if (setting === undefined) return undefined;
+  const ours = ourPrograms[setting];
   const siteProgram = value.startsWith(`${ours}+`) ? value.slice(ours.length).replaceAll('+', '/') : value;
   // Slurm expands a pattern itself, and finds a relative name in its own directory.
   const isSiteProgram = /^\/[\w./-]+$/.test(siteProgram) && !siteProgram.startsWith(`${scriptsDirectory}/`);
-  return isSiteProgram ? {path: ours + siteProgram.replaceAll('/', '+'), isProlog, siteProgram} : undefined;
+  return isSiteProgram ? {setting, path: ours + siteProgram.replaceAll('/', '+'), siteProgram} : undefined;
 }
 
 /** Rewrites the site's settings in the text of slurm.conf. A file that it includes is not changed. */
@@ -49,7 +62,7 @@ export function withHealthChecks(conf: string, installed: readonly Chain[]): str
       return mayRequeue && !value.includes(noHold) ? [value, noHold].filter((part) => part !== '').join() : value;
     return installed.find(({path}) => path === chainOf(key, value)?.path)?.path ?? value;
   };
-  return conf.replaceAll(/^ *(Prolog|HealthCheckProgram|SchedulerParameters) *=[^\\\n]*$/gim, (line) => {
+  return conf.replaceAll(rewrittenLine, (line) => {
     const [settings = []] = slurmLines(line);
     const isChanged = settings.some(([key, value]) => rewritten(key, value) !== value);
     return isChanged ? slurmLineText(settings.map(([key, value]) => [key, rewritten(key, value)])) : line;

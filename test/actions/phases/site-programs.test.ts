@@ -16,7 +16,9 @@ function deployed(slurm: object) {
   const setting = (key: string) => slurmValue(slurmGlobals(fileOn(steps, 'server1', '/etc/slurm/slurm.conf')), key);
   /** Runs the program that the setting names, with a stand-in for the health check. */
   const run = (key: string, healthCheck = 'echo health') => {
-    const script = fileOn(steps, 'node001', setting(key)).replace(health, healthCheck);
+    const script = fileOn(steps, 'node001', setting(key))
+      .replace(health, healthCheck)
+      .replace('/usr/local/lib/hpcha/job-directory', ':');
     const {stdout, status} = spawnSync('sh', ['-c', script], {encoding: 'utf8', cwd: '/'});
     return [status, ...stdout.trim().split('\n')];
   };
