@@ -1,5 +1,5 @@
 #!/bin/sh
-# Writes DIRECTORY/apt.conf, with which `apt-get -c` uses the bundle's index as its only source. Prints the packages
+# Writes DIRECTORY/apt.conf, with which `apt-get -c` uses only the bundle and packages.local. Prints the packages
 # that installing NAMES needs (`Inst` lines), and the digests of those that are already uploaded.
 # usage: DIRECTORY NAME...
 export LC_ALL=C.UTF-8
@@ -7,6 +7,7 @@ folder=$1
 shift
 cd "$folder" && rm -rf lists && mkdir -p lists/partial none || exit
 echo "deb [trusted=yes] file:$folder ./" >sources.list
+[ ! -e /etc/apt/sources.list.d/hpcha-local.list ] || cat /etc/apt/sources.list.d/hpcha-local.list >>sources.list
 cat >apt.conf <<END
 Dir::Etc::SourceList "$folder/sources.list";
 Dir::Etc::SourceParts "$folder/none";

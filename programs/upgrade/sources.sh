@@ -46,11 +46,11 @@ if [ "${system% *}" = "${system#* }" ]; then
 else
   [ "$from" != "$to" ] || fail "the APT sources of this host lead to another release: change them to $from, then use upgrade --to"
 fi
-slurm=$(new slurm-client | cut -d' ' -f2)
+slurm=$(new 'slurm-[smd-]*client' | cut -d' ' -f2)
 [ -z "$slurm" ] || [ $# -eq 0 ] || echo "$*" | grep -qwF "$slurm" || fail "the APT sources offer Slurm $slurm, but only these versions can read the current queue: $*"
 database=$(new mariadb-server)
 [ "$from" != "$to" ] || [ "${database% *}" = "${database#* }" ] || fail "the APT sources offer MariaDB ${database#* }, but this host runs ${database% *}: pin the series in /etc/apt/preferences.d"
-gone=$(echo "$changes" | sed -nE 's/^Remv (slurm(ctld|dbd|d)|(mariadb|glusterfs|redis|valkey|openssh)-server|keepalived|nginx|munge) .*/\1/p')
+gone=$(echo "$changes" | sed -nE 's/^Remv ((slurm-smd-)?slurm(ctld|dbd|d)|(mariadb|glusterfs|redis|valkey|openssh)-server|keepalived|nginx|munge) .*/\1/p')
 [ -z "$gone" ] || fail "the upgrade would remove" $gone
 $apt $own --download-only $recommends -y dist-upgrade >/dev/null
 echo "$(echo "$changes" | grep -c ^Inst) packages are ready"

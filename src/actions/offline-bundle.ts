@@ -6,6 +6,7 @@ import type {SurveyFacts} from '../base/core/facts/survey.ts';
 import type {Finding} from '../base/core/finding.ts';
 import type {Plan, PlanResult} from '../base/core/plan.ts';
 import type {Snapshot} from '../base/core/snapshot.ts';
+import {localVersions} from '../base/core/software.ts';
 import type {ClusterConfig} from '../engine/config/schema.ts';
 import {surveyOf} from './platform.ts';
 
@@ -34,10 +35,10 @@ export function withOfflineBundle(plan: Plan, snapshot: Snapshot, {packages}: Cl
 
 function bundleBlockers(
   names: readonly string[],
-  {packages, offered, os, architecture, bundle = {unreadable: '?'}}: SurveyFacts,
+  {packages, local, offered, os, architecture, bundle = {unreadable: '?'}}: SurveyFacts,
   folder: string,
 ): readonly Finding[] {
-  const needed = names.filter((name) => packages[name] === undefined);
+  const needed = names.filter((name) => packages[name] === undefined && !(name in localVersions(local)));
   if (needed.length === 0) return [];
   const release = `${os.id}-${os.version}`;
   const base = {level: 'critical', where: 'cluster'} as const;

@@ -21,7 +21,7 @@ import {retryUnit, type SlurmPaths, slurmPaths} from './paths.ts';
 
 export type Daemon = 'slurmctld' | 'slurmdbd' | 'slurmd';
 
-/** Creates the log directory. With slurm.prefix, it also creates the directories that the packages would provide. */
+/** Creates the log directory. It also creates those that only the distribution's packages would provide. */
 export function directorySteps(
   stage: string,
   on: HostName,
@@ -39,7 +39,7 @@ export function directorySteps(
   return [
     directory(paths.logs, 'slurm'),
     ...(paths.prefix === null ? [] : [directory(paths.etc, 'root')]),
-    ...(paths.prefix !== null && isComputeNode
+    ...((paths.prefix !== null || config.packages?.local !== undefined) && isComputeNode
       ? [directory('/var/lib/slurm', 'slurm'), directory(paths.spool, 'root')]
       : []),
   ];

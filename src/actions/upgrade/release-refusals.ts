@@ -3,10 +3,12 @@
 import {findDistribution} from '../../base/core/distribution.ts';
 import type {Finding} from '../../base/core/finding.ts';
 import {readingValue} from '../../base/core/reading.ts';
+import {hasSchedmdSlurm} from '../../base/core/software.ts';
 import {slurmSeries, slurmSuccessors} from '../../base/core/upgrade-compatibility.ts';
 import {controllersWith} from '../../engine/config/hosts.ts';
 import {criticalFinding} from '../common-findings.ts';
 import {syncedControllers} from '../mariadb/backup-steps.ts';
+import {surveyOf} from '../platform.ts';
 import {allPhases, planSetup} from '../setup.ts';
 import {removedSettings} from '../slurm/deploy-site.ts';
 import type {ReleaseContext} from './release-context.ts';
@@ -33,7 +35,10 @@ export function releaseBlockers(context: ReleaseContext): readonly Finding[] {
   );
   if (count > 0) found.push(criticalFinding('UpgradeJobs', {count, states: states.join()}));
   const next = findDistribution(to)?.versions.slurm;
-  if (next === undefined || config.slurm.prefix !== undefined) return found;
+  const hasOwnPackages = config.nodes.controllers.some(({hostname}) =>
+    hasSchedmdSlurm(surveyOf(snapshot, hostname)?.packages ?? {}),
+  );
+  if (next === undefined || config.slurm.prefix !== undefined || hasOwnPackages) return found;
   const [now, wanted] = [slurmSeries(currentVersions(context)?.slurm ?? ''), slurmSeries(next)];
   const between = slurmSuccessors(now).filter((each) => slurmSuccessors(each).includes(wanted));
   if (!emptyQueue && !between.includes(now))

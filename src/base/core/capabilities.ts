@@ -3,6 +3,7 @@
 
 import type {SurveyFacts} from './facts/survey.ts';
 import {displayVersion, isAtLeast} from './package-version.ts';
+import {localVersions} from './software.ts';
 
 /**
  * The programs whose version matters, with the packages that contain them. Compute nodes have different packages than
@@ -11,7 +12,7 @@ import {displayVersion, isAtLeast} from './package-version.ts';
 const packagesByProgram = {
   mariadb: ['mariadb-server'],
   redis: ['redis-server', 'valkey-server'],
-  slurm: ['slurmctld', 'slurmd'],
+  slurm: ['slurmctld', 'slurmd', 'slurm-smd'],
   glusterfs: ['glusterfs-server', 'glusterfs-client'],
   keepalived: ['keepalived'],
   nginx: ['nginx'],
@@ -91,11 +92,14 @@ export function hasCapability(versions: Partial<Versions>, capability: Capabilit
  * The versions that a host has installed or would install. If the host has no package lists yet, the versions of the
  * distribution's archive are used.
  */
-export function versionsOnHost({packages, offered, slurmPrefixVersion}: SurveyFacts, archive: Versions): Versions {
+export function versionsOnHost(
+  {packages, local, offered, slurmPrefixVersion}: SurveyFacts,
+  archive: Versions,
+): Versions {
   const version = (program: Program): string => {
     const names = packagesByProgram[program];
     const findIn = (versions: SurveyFacts['offered']) => names.flatMap((name) => versions?.[name] ?? [])[0];
-    return findIn(packages) ?? findIn(offered) ?? archive[program];
+    return findIn(packages) ?? findIn(localVersions(local)) ?? findIn(offered) ?? archive[program];
   };
   return {
     mariadb: version('mariadb'),

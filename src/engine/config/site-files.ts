@@ -15,7 +15,13 @@ export function withLocalPaths(config: ClusterConfig, directory: string): Cluste
   const absolute = (path: string): string => resolve(directory, path);
   return {
     ...config,
-    ...(packages?.offline && {packages: {...packages, offline: absolute(packages.offline)}}),
+    ...(packages && {
+      packages: {
+        ...packages,
+        ...(packages.offline && {offline: absolute(packages.offline)}),
+        ...(packages.local && {local: absolute(packages.local)}),
+      },
+    }),
     ...(files && {files: files.map((rule) => ({...rule, source: absolute(rule.source)}))}),
     ...(web.nginx_include && {web: {...web, nginx_include: absolute(web.nginx_include)}}),
     slurm: {

@@ -3,6 +3,7 @@
 import type {Membership} from '../memberships.ts';
 import type {Text} from '../message.ts';
 import type {Association} from '../slurm-associations.ts';
+import type {LocalPackages} from '../software.ts';
 
 export type SurveyFacts = {
   /** The host's own host name, or null if it could not be read. */
@@ -90,6 +91,8 @@ export type SurveyFacts = {
    * `offered` then lists the bundle's packages.
    */
   readonly bundle?: {readonly system: string; readonly architecture: string} | {readonly unreadable: Text};
+  /** With `packages.local`, the site's own packages. */
+  readonly local?: LocalPackages;
   /** null if it was not checked, because the configuration puts no Grafana on this host. */
   readonly grafana: GrafanaStatus | null;
 };
