@@ -12,6 +12,7 @@ import {idempotentProgram} from '../command-operations.ts';
 import {backupTimeoutMs} from '../mariadb/backup-steps.ts';
 import {packageStep} from '../package-step.ts';
 import {plannedComputeNodes} from '../platform.ts';
+import {softwareSteps} from '../software/deploy.ts';
 import {step} from '../step.ts';
 import {userHosts, userSteps} from './deploy-users.ts';
 
@@ -30,6 +31,7 @@ export function siteSteps(stage: string, snapshot: Snapshot, config: ClusterConf
   return [
     ...userSteps(stage, snapshot, config),
     ...(packages.length === 0 ? [] : names(nodes).map((on) => packageStep(stage, on, packages))),
+    ...softwareSteps(stage, hosts, snapshot, config),
     ...(config.files ?? []).flatMap(({source, to: path, mode, optional = false, nodes: where}) => {
       const chosen = new Set(typeof where === 'string' ? groups[where] : where);
       return hosts

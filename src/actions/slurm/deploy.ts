@@ -25,6 +25,7 @@ import {packageStep} from '../package-step.ts';
 import type {Phase, PhasePart} from '../phase.ts';
 import {inSequence, type PlanFragment} from '../plan-fragment.ts';
 import {distributionOn, plannedComputeNodes, plannedSlurmNodes} from '../platform.ts';
+import {createModuleTree} from '../software/deploy.ts';
 import {cgroupConf, derivedOptions, slurmConf} from './conf.ts';
 import {defaultMemoryPerCpu, runsWithoutDefaultMemory} from './default-memory.ts';
 import {accountingWatchSteps} from './deploy-accounting-watch.ts';
@@ -108,6 +109,7 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   const stateExport = stateOutOfStores(snapshot, config);
   const stateSetup = statePart(snapshot, config);
   const pam = pamAdopt(snapshot, config);
+  const modules = createModuleTree(config);
   const checks = userChecks(config);
   return {
     kind: 'part',
@@ -119,6 +121,7 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       ...stateSetup.stages,
       ...daemonStages,
       ...pam.stages,
+      ...modules.stages,
       ...checks.stages,
     ],
     steps: [
@@ -141,6 +144,7 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       ...stateSetup.steps,
       ...stateExport.steps,
       ...pam.steps,
+      ...modules.steps,
       ...checks.steps,
     ],
     notes: [

@@ -90,7 +90,7 @@ function slurmService(config: ClusterConfig): InstalledService {
     units: ['slurmctld.service', 'slurmdbd.service', 'slurmd.service', 'munge.service'],
     packages: [
       ...(prefix === null
-        ? ['slurmctld', 'slurmdbd', 'slurmd', 'slurm-client', 'slurm-wlm-*', 'libpam-slurm-adopt']
+        ? ['slurmctld', 'slurmdbd', 'slurmd', 'slurm-client', 'slurm-wlm-*', 'slurm-smd*', 'libpam-slurm-adopt']
         : []),
       'munge',
     ],
@@ -127,6 +127,8 @@ export const ownFiles: readonly string[] = [
   '/var/cache/hpcha*',
   appliedRevisionFile,
   backlogFile,
+  '/tmp/hpcha-jobs',
+  '/var/tmp/hpcha-jobs',
 ];
 
 /**

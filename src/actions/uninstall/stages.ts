@@ -16,6 +16,7 @@ import {surveyOf} from '../platform.ts';
 import {slurmControl} from '../slurm/control.ts';
 import {removePamAdoptStep} from '../slurm/deploy-pam-adopt.ts';
 import {slurmPaths} from '../slurm/paths.ts';
+import {removeSoftwareStep} from '../software/deploy.ts';
 import {timeouts} from '../timeouts.ts';
 import {account as webAccount} from '../web/paths.ts';
 import {type InstalledService, installedServices, ownData, ownFiles} from './inventory.ts';
@@ -110,6 +111,7 @@ export function removeInstallation(uninstallation: Uninstallation): PlanFragment
     stopOwnUnitsStep(on),
     unmountStep(on, config),
     removePamAdoptStep(on),
+    removeSoftwareStep(on),
     ...servicesOn(on, uninstallation).map((service) => ({
       on,
       title: t('stop and disable {service}', {service: service.name}),

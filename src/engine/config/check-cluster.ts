@@ -13,6 +13,7 @@ import {checkStorage} from './check-storage.ts';
 import {checkWeb} from './check-web.ts';
 import type {ConfigMessage, KeyPath, Locations, Report} from './message.ts';
 import type {ClusterConfig} from './schema.ts';
+import {checkSoftware} from './software.ts';
 import {checkTrustedHosts} from './trusted-hosts.ts';
 import type {YamlSource} from './yaml-source.ts';
 import {messageAt} from './yaml-source.ts';
@@ -30,6 +31,7 @@ export function checkCluster(config: ClusterConfig, source: YamlSource): readonl
   checkLoginNodes(config, locations, report);
   checkDataServices(config, report);
   checkStorage(config, report);
+  checkSoftware(config, report);
   checkSlurm(config, locations, report);
   checkWeb(config, locations, report);
   checkSite(config, report);

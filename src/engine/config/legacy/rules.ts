@@ -199,7 +199,8 @@ export const rules: readonly Rule[] = [
   }),
   ...ignore('own-words', 'container_support.apptainer.node_type_images.**'),
   ...ignore('site', 'container_support.**'),
-  translate('installation.{install_apptainer,install_mpi}', {'packages.nodes': site.nodePackages}),
+  translate('installation.install_mpi', {'software.mpi': site.installsMpi}),
+  check('translated', 'installation.install_apptainer', site.apptainerAdvice),
   ...ignore('seen', 'gpu_computing.{nvidia,amd}.{enabled,nodes}'),
   // The legacy scripts used the directory if it existed, and the Internet otherwise.
   translate('installation.offline_package_dir', {

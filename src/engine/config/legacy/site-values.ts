@@ -78,9 +78,12 @@ export const images: Convert = (_value, {old}) => {
     : [{source, to: of('node_local_path') ?? '/opt/apptainers', optional: true}];
 };
 
-export const nodePackages: Convert = (_value, {old}) => {
-  const names = Object.entries({install_mpi: 'openmpi-bin', install_apptainer: 'apptainer'}).flatMap(([key, name]) =>
-    parseBoolean(old.at('installation', key)) === true ? [name] : [],
+export const installsMpi: Convert = (value) => parseBoolean(value) || undefined;
+
+export const apptainerAdvice: Convert = (value, {warn}) => {
+  if (parseBoolean(value) !== true) return;
+  warn(
+    t('Apptainer is not installed, because Debian 12 and Ubuntu 22.04 have no package of it'),
+    t("put Apptainer's own .deb file into the directory packages.local, and add apptainer to software.packages"),
   );
-  return names.length === 0 ? undefined : names;
 };

@@ -136,7 +136,7 @@ export const oldWords: readonly OldWord[] = [
         phase: '=',
       }),
       instead: t(
-        'hpcha-tui help start lists the phases. To install MPI or Apptainer (phase 9 of the legacy scripts), list them under packages.nodes and run hpcha-tui setup',
+        'hpcha-tui help start lists the phases. To install MPI or Apptainer (phase 9 of the legacy scripts), set them under software and run hpcha-tui setup',
       ),
     },
   },
