@@ -227,6 +227,7 @@ const pureConfig = new Set([
   'config/public-config.ts',
   'config/setting-keys.ts',
   'config/slurm-options.ts',
+  'config/software.ts',
   'config/spellings.ts',
   'config/storage.ts',
   'config/portal-names.ts',

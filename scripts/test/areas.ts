@@ -15,6 +15,7 @@ const patterns = {
     /^(src\/(actions|probes)|templates|programs)\/glusterfs\/|^src\/(bricks\/|(cluster|core|config)\/.*(gluster|brick))/,
   redis: /^(src\/(actions|probes)|templates|programs)\/redis\/|^src\/(cluster|core)\/.*redis/,
   vip: /^(src\/(actions|probes)|templates|programs)\/keepalived\/|^src\/cluster\/keepalived/,
+  software: /^(src\/actions|templates|programs)\/software\//,
   siteStorage: /^(src\/actions|templates|programs)\/storage\//,
   pages: /^(browser|src\/portal\/pages)\//,
   apps: /^(src\/portal|programs)\/apps\//,

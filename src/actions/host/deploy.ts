@@ -14,6 +14,8 @@ import type {Phase, PhasePart} from '../phase.ts';
 import {distributionOn, plannedHosts, surveyOf} from '../platform.ts';
 import {accountStep, accountsBeforePackages} from '../slurm/deploy-accounts.ts';
 import {mungeHosts} from '../slurm/deploy-munge.ts';
+import {localPackageFindings, localSourceSteps} from '../software/local-packages.ts';
+import {step} from '../step.ts';
 import {automaticUpdateSteps} from './deploy-automatic-updates.ts';
 import {directorySteps, logSteps} from './deploy-directories.ts';
 import {firewallSteps} from './deploy-firewall.ts';
@@ -42,7 +44,11 @@ export const preparePhase: Phase = {
 
 /** Compute nodes get only what they need to be members of the cluster: packages, names, time, firewall and limits. */
 function planPrepare(snapshot: Snapshot, config: ClusterConfig): PhasePart {
-  const preflight = [...hostMismatchFindings(snapshot, config), ...userFindings(snapshot, config)];
+  const preflight = [
+    ...hostMismatchFindings(snapshot, config),
+    ...userFindings(snapshot, config),
+    ...localPackageFindings(snapshot, config, {needsDirectory: false}),
+  ];
   if (preflight.some(({level}) => level === 'critical')) return {kind: 'refusal', findings: preflight};
   const hosts = plannedHosts(snapshot, config).map(({hostname}) => hostname);
   // These accounts come before the packages, because the Slurm and munge packages would create them with other UIDs.
@@ -82,6 +88,7 @@ function hostSteps(host: HostName, snapshot: Snapshot, config: ClusterConfig): r
     ...directorySteps(stage.id, host, controller),
     ...hostsFileSteps(stage.id, host, config, {cloudInit}),
     ...siteFirewallSteps(stage.id, host, config, surveyOf(snapshot, host)?.firewall),
+    ...localSourceSteps(host, snapshot, config).map((each) => step({...each, stage: stage.id})),
     packageStep(stage.id, host, controller ? base : computeBase),
     ...timeSteps(stage.id, host, config, {controller, container, unit: distribution.units.chrony}),
     ...timezoneSteps(stage.id, host, config),

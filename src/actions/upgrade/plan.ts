@@ -7,6 +7,7 @@ import type {ActionContext} from '../action.ts';
 import {inputError} from '../input-validation.ts';
 import {platformRefusals} from '../platform-findings.ts';
 import {unfinishedWorkBlockers} from '../progress-markers.ts';
+import {localPackageFindings, withLocalSource} from '../software/local-packages.ts';
 import {planRelease} from './release.ts';
 import {planRollingUpgrade, type UpgradeInput} from './rolling.ts';
 
@@ -18,7 +19,13 @@ export function planUpgrade(context: ActionContext<UpgradeInput>): PlanResult {
   } = context;
   if (to === undefined && emptyQueue) throw inputError('upgrade', t('--{flag} is required', {flag: 'to'}));
   const mark = `upgrade${to === undefined ? '' : `+to_${to}`}${emptyQueue ? '+empty-queue' : ''}`;
-  const findings = [...platformRefusals(snapshot, config, []), ...unfinishedWorkBlockers(snapshot, config, mark)];
+  const findings = [
+    ...platformRefusals(snapshot, config, []),
+    ...unfinishedWorkBlockers(snapshot, config, mark),
+    ...localPackageFindings(snapshot, config, {needsDirectory: true}),
+  ];
   if (findings.length > 0) return {kind: 'refusal', findings};
-  return to === undefined ? planRollingUpgrade(context) : planRelease({...context, input: {to, emptyQueue, mark}});
+  const result =
+    to === undefined ? planRollingUpgrade(context) : planRelease({...context, input: {to, emptyQueue, mark}});
+  return withLocalSource(result, snapshot, config);
 }

@@ -3,6 +3,7 @@
 import {type Program, unsupportedVersions, type Versions, versionsOnHost} from './capabilities.ts';
 import type {SurveyFacts} from './facts/survey.ts';
 import {isAtLeast} from './package-version.ts';
+import {hasSchedmdSlurm, localVersions, schedmdPackages} from './software.ts';
 
 /** The groups of packages that the phases install, named by purpose. */
 export type PackageSet =
@@ -273,7 +274,8 @@ export function distributionForHost(survey: SurveyFacts): Distribution | undefin
     slurmController: slurmController.filter(isAvailable),
     mariadb: mariadb.filter(isAvailable),
   };
-  return {...row, versions, packages: {...row.packages, ...split}};
+  const usesSchedmd = hasSchedmdSlurm(survey.packages) || hasSchedmdSlurm(localVersions(survey.local));
+  return {...row, versions, packages: {...row.packages, ...split, ...(usesSchedmd && schedmdPackages)}};
 }
 
 /** Accepts `jammy`, `22.04`, `ubuntu-22.04` or `Ubuntu 22.04`. */

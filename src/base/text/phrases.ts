@@ -34,6 +34,7 @@ import {probesPhrases} from './phrases/probes.ts';
 import {revisionsPhrases} from './phrases/revisions.ts';
 import {runnerPhrases} from './phrases/runner.ts';
 import {sharedPhrases} from './phrases/shared.ts';
+import {softwarePhrases} from './phrases/software.ts';
 import {statesPhrases} from './phrases/states.ts';
 import {storagePhrases} from './phrases/storage.ts';
 import {transportPhrases} from './phrases/transport.ts';
@@ -71,6 +72,7 @@ const allTexts = () => ({
   ...revisionsPhrases(),
   ...runnerPhrases(),
   ...sharedPhrases(),
+  ...softwarePhrases(),
   ...statesPhrases(),
   ...networksPhrases(),
   ...storagePhrases(),

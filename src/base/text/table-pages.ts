@@ -16,6 +16,7 @@ const pages = {
   reservations: {title: {en: 'reservations', ko: '예약'}},
   qos: {title: {en: 'QOS', ko: 'QOS'}},
   fairshare: {title: {en: 'fair share', ko: '공정 배분'}},
+  software: {title: {en: 'software', ko: '소프트웨어'}, pauseMs: 60_000},
 } satisfies Readonly<Record<string, TablePage>>;
 
 export type TableTopic = keyof typeof pages;

@@ -11,6 +11,7 @@ import {nodesSchema} from './nodes-schema.ts';
 import {powerSchema} from './power-schema.ts';
 import {siteKeys} from './site-schema.ts';
 import {slurmSchema} from './slurm-schema.ts';
+import {softwareSchema} from './software-schema.ts';
 import {timeZone} from './spellings.ts';
 import {sshSchema} from './ssh-schema.ts';
 import {storageSchema} from './storage-schema.ts';
@@ -132,7 +133,16 @@ export const clusterSchema = z.strictObject({
       nodes: z
         .array(z.string().refine(isPackageName, 'a package name'))
         .optional()
-        .describe('Additional packages to install on every compute node and login node.'),
+        .describe(
+          'Packages for the compute nodes and login nodes only, such as drivers. For the software of users, see software.packages.',
+        ),
+      local: z
+        .string()
+        .min(1)
+        .optional()
+        .describe(
+          "Directory of the site's own .deb files, which becomes a package source of every host. If it has SchedMD's slurm-smd packages, they are installed instead of the distribution's Slurm.",
+        ),
       offline: z
         .string()
         .min(1)
@@ -145,6 +155,7 @@ export const clusterSchema = z.strictObject({
     })
     .optional()
     .describe('Additional packages and offline installation.'),
+  software: softwareSchema,
   ssh: sshSchema.prefault({}).describe('How hpcha-tui logs in to the hosts.'),
   thresholds: thresholdsSchema.prefault({}).describe('Limits at which status reports a problem.'),
   health: healthSchema.optional().describe('The user checks, and the health checks of the compute nodes.'),

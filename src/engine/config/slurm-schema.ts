@@ -100,6 +100,12 @@ export const slurmSchema = z.strictObject({
     .describe(
       'Unix groups that may ssh to a compute node without a job, besides root and ssh.user. Default: the group sudo, and every user whom sudo allows a root shell.',
     ),
+  job_directory: z
+    .union([z.literal(false), sharedPath])
+    .optional()
+    .describe(
+      "Directory on each node's local disk in which every job gets a private TMPDIR, which is removed afterwards. false turns this off. Default: /tmp, or /var/tmp where /tmp is in memory.",
+    ),
   options: slurmOptions,
   ...siteSlurmKeys,
   partitions: z

@@ -18,6 +18,7 @@ import {revisionRecords} from '../../actions/revisions/revisions.findings.ts';
 import {runRecords} from '../../actions/runs.findings.ts';
 import {slurmSetupRecords} from '../../actions/slurm/deploy.findings.ts';
 import {slurmOperationRecords} from '../../actions/slurm/operations.findings.ts';
+import {softwareRecords} from '../../actions/software/software.findings.ts';
 import {webOperationRecords} from '../../actions/web/operations.findings.ts';
 import {clusterRecords} from '../../probes/cluster.findings.ts';
 import {controllerRecords} from '../../probes/controllers.findings.ts';
@@ -64,7 +65,7 @@ export const chapters = {
   keepalived: {...vipRecords, ...keepalivedRecords, ...vipOperationRecords},
   web: {...webRecords, ...webOperationRecords},
   doctor: doctorRecords,
-  hosts: {...hostSetupRecords, ...revisionRecords},
+  hosts: {...hostSetupRecords, ...revisionRecords, ...softwareRecords},
   users: userRecords,
   maintenance: maintenanceRecords,
   lifecycle: lifecycleRecords,

@@ -9,6 +9,7 @@ import type {ActionRequest} from '../../base/core/action-form.ts';
 import type {PlanResult} from '../../base/core/plan.ts';
 import type {Snapshot} from '../../base/core/snapshot.ts';
 import {retry} from '../../base/system/retry.ts';
+import {withLocalPackages} from '../bundle/local-packages.ts';
 import {withBundle} from '../bundle/manifest.ts';
 import type {ConfigSource} from '../config/revisions/source.ts';
 import type {ClusterConfig} from '../config/schema.ts';
@@ -74,8 +75,9 @@ export async function probeAndPlanWithSnapshot(
   const pastOperationsRead = pastOperations(state, config.cluster.name, controllers, auditSignal);
   const run = await loadReferencedRun(request.input, state);
   const readAndPlan = async (reads: number) => {
+    const probed = await withLocalPackages(await collectWithPower(request, deps, signal), config.packages?.local);
     const snapshot = {
-      ...(await withBundle(await collectWithPower(request, deps, signal), config.packages?.offline)),
+      ...(await withBundle(probed, config.packages?.offline)),
       siteFiles: await readSiteFiles(config),
     };
     const past = await pastOperationsRead;

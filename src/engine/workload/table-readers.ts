@@ -2,6 +2,7 @@
 
 import type {Table} from '../../base/core/table.ts';
 import type {TableTopic} from '../../base/text/table-pages.ts';
+import {readSoftware} from './read-software.ts';
 import {readPartitionTable, readQosTable, readReservationTable, readShareTable} from './read-tables.ts';
 import {onAnyController, requireAccounting, type SlurmClient, type WorkloadSource} from './slurm-client.ts';
 
@@ -25,4 +26,5 @@ export const tableReaders: Readonly<Record<TableTopic, TableReader>> = {
   reservations: fromSlurm(readReservationTable),
   qos: fromAccounting(readQosTable),
   fairshare: fromAccounting(readShareTable),
+  software: readSoftware,
 };

@@ -42,6 +42,14 @@ export const workloadHelp: HelpTable = {
     examples: ['nodes', 'nodes --state drained,down'],
   },
   partitions: {summary: {en: 'list the Slurm partitions', ko: 'Slurm 파티션 표시'}, examples: ['partitions']},
+  software: {
+    summary: {en: "list the users' packages and modules", ko: '사용자용 패키지와 모듈 표시'},
+    description: {
+      en: 'List the version of Slurm and of each configured package on every host, and the modules. The exit code is 1 if a package is missing, if its versions differ, or if a host cannot be read.',
+      ko: '모든 호스트의 Slurm과 설정된 패키지의 버전, 그리고 모듈을 표시합니다. 패키지가 없거나 버전이 서로 다르거나 읽을 수 없는 호스트가 있으면 종료 코드는 1입니다.',
+    },
+    examples: ['software', 'software --json'],
+  },
   reservations: {summary: {en: 'list the Slurm reservations', ko: 'Slurm 예약 표시'}, examples: ['reservations']},
   qos: {summary: {en: 'list the QOS and their limits', ko: 'QOS와 한도 표시'}, examples: ['qos']},
   fairshare: {

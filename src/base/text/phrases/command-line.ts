@@ -44,8 +44,8 @@ export const commandLineTexts = definePhrases(() => ({
   'the backup phase of the legacy scripts no longer exists; it only checked that the backup scripts were installed':
     '이전 스크립트의 backup 단계는 더 이상 없습니다. 백업 스크립트가 있는지만 확인하던 단계입니다',
   '--phase {phase}: the phase must be a number from 0 to 7': '--phase {phase}: 단계는 0부터 7까지의 숫자여야 합니다',
-  'hpcha-tui help start lists the phases. To install MPI or Apptainer (phase 9 of the legacy scripts), list them under packages.nodes and run hpcha-tui setup':
-    '단계 목록은 hpcha-tui help start에 있습니다. MPI나 Apptainer를 설치하려면(이전 스크립트의 9단계) packages.nodes에 적고 hpcha-tui setup을 실행하십시오',
+  'hpcha-tui help start lists the phases. To install MPI or Apptainer (phase 9 of the legacy scripts), set them under software and run hpcha-tui setup':
+    '단계 목록은 hpcha-tui help start에 있습니다. MPI나 Apptainer를 설치하려면(이전 스크립트의 9단계) software에 설정하고 hpcha-tui setup을 실행하십시오',
   '{flag} {phase}: the phase must be a number from 0 to 7': '{flag} {phase}: 단계는 0부터 7까지의 숫자여야 합니다',
   '--skip-phase excludes every selected phase': '--skip-phase로 모든 단계가 제외되어 실행할 것이 없습니다',
   'the services of each controller are listed in its entry in the configuration file':
