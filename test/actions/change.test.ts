@@ -74,7 +74,8 @@ describe('the steps of a change', () => {
     expect(titles(added)).toContain('add lee to the Slurm account cae');
     expect(titles(added)).toContain('create the home directories');
     expect(titles(added).join('\n')).not.toMatch(unrelated);
-    expect(restarts(added).join()).not.toMatch(/slurm/);
+    expect(String(added.changes.at(-1))).toBe('restart nothing');
+    expect(paths(added)).toContain('/etc/hpcha/web/cluster.json');
     expect(added.covers).toEqual(everyHost);
   });
 
@@ -92,6 +93,11 @@ describe('the steps of a change', () => {
 
   it('takes no reference copy of a file that it does not write, which would hide a manual edit', () => {
     expect(titles(planOf(plan(raiseLimit))).join('\n')).not.toMatch(/reference copy of .*(cgroup|hpcha-site)/);
+  });
+
+  it('restarts the portal for a setting that its services use', () => {
+    const alerts = {...settings.alerts, quiet_hours: '22:00-07:00'};
+    expect(String(planOf(plan({...addUser, alerts})).changes.at(-1))).toContain('hpcha-web (server[1-3])');
   });
 
   it('writes a secret whose value alone has changed, and shows the value nowhere', () => {

@@ -28,6 +28,7 @@ import {
   withStandIns,
 } from './down-controllers.ts';
 import {changesControllers, disturbsQuorum, onlyWritesFiles} from './needs-all.ts';
+import {withoutNeedlessPortalRestart} from './portal-restart.ts';
 import {isStopped} from './stopped-units.ts';
 import {describeEdit, describeRestarts} from './summary.ts';
 
@@ -57,7 +58,10 @@ export function planAffected(context: ChangeContext, phases: readonly Phase[]): 
     });
     return {...withClusterStepsMoved(combinePhases({...imagined, config: of}, parts), context), config: of};
   };
-  const wanted = deployment(config, (each) => each.wanted);
+  const wanted = withoutNeedlessPortalRestart(
+    deployment(config, (each) => each.wanted),
+    context.applied,
+  );
   const uncovered = controllersLeftAsTheyAre(context);
   const baselines = context.applied.map((revision, index) => ({
     ...deployment(revision.config, ({applied}) => applied[index]),

@@ -94,7 +94,7 @@ export function mergeJournals(parts: readonly JournalOf[]): {
 export function serveLogsAndConfig(
   app: WebApp,
   context: WebContext,
-  config: ClusterConfig,
+  readConfig: () => Promise<ClusterConfig>,
   act: typeof callActHelper,
   askPeer: FetchPeerJournal = peerJournals(context.service.port, context.service.path),
 ): void {
@@ -118,12 +118,15 @@ export function serveLogsAndConfig(
         : await Promise.all(chosen.map((one) => journalOf(one.hostname, () => read(one))));
     return {host, span: query.span, ...mergeJournals(journals)};
   });
-  app.get('/config', {onRequest: gate.requireRole('operator')}, async () => ({
-    config: JSON.parse(publicConfigText(config)),
-    // It is not known whether these are set, because the configuration file is not stored on the controllers.
-    secretsLeftOut: [...secretNames],
-    given: [...secretValues(config).keys()],
-  }));
+  app.get('/config', {onRequest: gate.requireRole('operator')}, async () => {
+    const config = await readConfig();
+    return {
+      config: JSON.parse(publicConfigText(config)),
+      // It is not known whether these are set, because the configuration file is not stored on the controllers.
+      secretsLeftOut: [...secretNames],
+      given: [...secretValues(config).keys()],
+    };
+  });
 }
 
 const secretNames = [

@@ -27,6 +27,8 @@ export type MetricsSources = {
   readonly reader: HostReader;
   readonly ask: SnapshotSource;
   readonly act: typeof callActHelper;
+  /** An edit of users or partitions does not restart the service, so `config` may lack it. */
+  readonly readConfig?: () => Promise<ClusterConfig>;
   /** Access to the other controllers. The default is to query their metrics services. */
   readonly peers?: {readonly journal: FetchPeerJournal; readonly run: FetchPeerRun};
 };
@@ -44,17 +46,21 @@ export const registerMetrics: RegisterService = async (app, context) => {
   const helper = lookClient(own.hostname, own.ip_address, lookSocketPath);
   app.addHook('onClose', async () => helper.close());
   const ask = createSnapshotSource(settings.node, realtime.port, now);
-  await registerMetricsWith({config, reader: helper.reader, ask, act: callActHelper})(app, context);
+  await registerMetricsWith({config, readConfig: publicConfig, reader: helper.reader, ask, act: callActHelper})(
+    app,
+    context,
+  );
 };
 
-export function registerMetricsWith({config, reader, ask, act, peers}: MetricsSources): RegisterService {
+export function registerMetricsWith(sources: MetricsSources): RegisterService {
+  const {config, readConfig = async () => config, reader, ask, act, peers} = sources;
   return async (app, context) => {
     context.health.add('realtime', {essential: true, check: async () => void (await ask())});
     serveStatus(app, context, ask);
     serveActions(app, context, act);
     serveReport(app, context, act);
     serveRuns(app, context, reader, {act, ...(peers === undefined ? {} : {askPeer: peers.run})});
-    serveLogsAndConfig(app, context, config, act, peers?.journal);
+    serveLogsAndConfig(app, context, readConfig, act, peers?.journal);
     const acknowledgements = redisAcknowledgements(context.redis);
     serveAcknowledgements(app, context, acknowledgements);
     serveAlerts(app, context, () => raisedAlerts(context.redis()), acknowledgements);

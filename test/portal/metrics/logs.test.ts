@@ -59,7 +59,7 @@ function service(node: string, lines: readonly string[], askPort: number): Promi
   const controllers = ['server1', 'server2'].map((hostname) => ({hostname, address: '127.0.0.1'}));
   return makeTestService(
     async (app, context) =>
-      serveLogsAndConfig(app, context, configOf(), helperWith(node, lines), peerJournals(askPort, path)),
+      serveLogsAndConfig(app, context, async () => configOf(), helperWith(node, lines), peerJournals(askPort, path)),
     {name: 'metrics', key, settings: {node, controllers}, sessionStatus: () => sessionStatus},
   );
 }
