@@ -20,8 +20,9 @@ import {languageOf} from './language.ts';
 import type {CommandOptions} from './options.ts';
 import {oneConfig} from './options.ts';
 import {requireReplacedHostOff} from './replaced-host.ts';
-import {planAndRun} from './run/plan-and-run.ts';
+import {planInSession, runPlan} from './run/plan-and-run.ts';
 import {runFlags} from './run/run-flags.ts';
+import {withSession} from './run/session.ts';
 
 /**
  * `edit` is absent if the file already has the change, for example after a failed run. `comes` and `goes` are the
@@ -69,7 +70,10 @@ export async function runNode(
   const flags = runFlags(options);
   const invocation = {request: {action: 'node', input, overrides: flags.overrides}, options, flags, rolling: true};
   if (verb !== 'remove') return runWithFirstContact(io, {...invocation, confirmed: write}, {loaded: next});
-  const exitCode = await planAndRun(io, {...invocation, rolling: false});
+  // The plan needs the entries of the removed hosts, but the revision that it stores must lack them.
+  const loaded = {...now, ...(next.source && {source: next.source})};
+  const removal = {...invocation, rolling: false};
+  const exitCode = await withSession(io, options, (session) => planInSession(session, removal, runPlan), {loaded});
   if (exitCode === 0 && !flags.dryRun) await write();
   return exitCode;
 }
