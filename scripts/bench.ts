@@ -3,6 +3,7 @@
 // `--web` the web services under load, and `--workload` the daily work with many jobs and hosts.
 // `--slurm` measures sbatch, squeue and sinfo there, with queues of up to `--jobs`.
 // `--failover` deploys a lab of its own, and measures the downtime of each service after a power failure.
+// `--changes` does the same for `node add`, a new user and a new limit. With `--deployed`, it edits that lab instead.
 
 import {mkdtempSync, rmSync} from 'node:fs';
 import {cpus} from 'node:os';
@@ -10,6 +11,7 @@ import {join} from 'node:path';
 import {parseArgs} from 'node:util';
 import {execa} from 'execa';
 import {openLab} from '../src/lab/handle.ts';
+import {changeFigures, nodeAddFigure} from './bench/change-figures.ts';
 import {coldStatusFigures, keptStatusFigures, labFigure, startFigures} from './bench/command-figures.ts';
 import {consoleFigures} from './bench/console-figures.ts';
 import {screenFigures} from './bench/screen-figures.ts';
@@ -35,6 +37,7 @@ const {values: flags} = parseArgs({
     slurm: {type: 'boolean', default: false},
     jobs: {type: 'string', default: '10000'},
     failover: {type: 'boolean', default: false},
+    changes: {type: 'boolean', default: false},
     scale: {type: 'boolean', default: false},
     /** Builds the lab in an empty directory, as on a host that never had one. */
     'new-machine': {type: 'boolean', default: false},
@@ -73,10 +76,11 @@ function figure(name: string, value: number, unit: string, note = ''): void {
   );
 }
 
-async function freshLab(): Promise<string> {
+async function freshLab(computeNodes = 1): Promise<string> {
   // If there is no lab yet, `lab down` exits with 64.
   await execa(program, ['lab', 'down', '--wipe', '--name', flags.name], {reject: false, timeout: 120_000});
-  await hpcha('lab', 'up', '--install-host-packages', '--name', flags.name, '--controllers', '3', '--compute', '1');
+  const shape = ['--controllers', '3', '--compute', String(computeNodes)];
+  await hpcha('lab', 'up', '--install-host-packages', '--name', flags.name, ...shape);
   return (await hpcha('lab', 'config', '--name', flags.name)).stdout.trim();
 }
 
@@ -133,6 +137,15 @@ process.stdout.write(
 if (flags.scale) {
   await import('./bench/scale.ts');
   process.exit(0);
+}
+if (flags.changes) {
+  line('measurement / baseline', 'result', 'baseline', 'ratio', 'target');
+  if (!flags.deployed) await freshLab(3);
+  const lab = await openLab(flags.name);
+  if (!flags.deployed) await measure('node add', () => nodeAddFigure(lab));
+  await measure('changes', () => changeFigures(lab));
+  if (!flags.deployed && !flags.keep) await hpcha('lab', 'down', '--wipe', '--name', flags.name);
+  process.exit();
 }
 if (flags.failover) {
   if (!(await takeLabLock())) throw new Error('A run of the lab tests is in progress. Wait until it has finished.');
