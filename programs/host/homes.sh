@@ -1,5 +1,5 @@
 #!/bin/sh
-# Creates the home directories that are missing.
+# Creates the home directories that are missing, with the files of /etc/skel.
 # usage: check|add HOMES NAME:UID:GID:...
 set -eu
 mode=$1 homes=$2
@@ -11,7 +11,11 @@ END
   [ ! -e "$homes/$name" ] || continue
   [ "$mode" = add ]
   # Under root_squash, root may be able to create the directory but not to give it to the user.
-  install -d -m 0700 -o "$uid" -g "$gid" "$homes/$name" && continue
+  if install -d -m 0700 -o "$uid" -g "$gid" "$homes/$name"; then
+    # The directory already belongs to the user, who could redirect a path in it. So the copy is made as the user.
+    [ ! -d /etc/skel ] || setpriv --reuid "$uid" --regid "$gid" --clear-groups cp -RP /etc/skel/. "$homes/$name"
+    continue
+  fi
   [ ! -d "$homes/$name" ] || rmdir "$homes/$name"
   echo "Cannot create $homes/$name. With root_squash, create it on the file server, owned by $uid:$gid." >&2
   exit 1

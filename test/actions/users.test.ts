@@ -81,7 +81,7 @@ it("a primary group that is named after its user does not block the group's conf
 
 it('a group without members is created, and a directory user joins its groups', () => {
   const args = prepare({groups: {hpc: 3000, empty: 3001}, users: [{name: 'lee', groups: ['hpc']}]}, {}).argsOf('users');
-  expect(args.slice(2)).toEqual(['hpc=3000,empty=3001', 'lee:::hpc=3000']);
+  expect(args.slice(2)).toEqual(['hpc=3000,empty=3001', 'lee:::hpc=3000', 'hpcha-probe:61101:61101:']);
 });
 
 it('a new host gets the GID that a group without a configured one has on the other hosts', () => {

@@ -128,7 +128,7 @@ it('extends a session where Slurm allows it', async () => {
   const {id} = (await sessions()).find(({app}) => app === 'shell') ?? {};
   const extend = () => api(kim, 'POST', `sessions/${id}/extend`, {minutes: 60});
   expect(await extend()).toMatchObject({error: {code: 'extension-refused'}});
-  await site.on('server1', 'sacctmgr -i add user kim account=root adminlevel=operator');
+  await site.on('server1', 'sacctmgr -i modify user kim set adminlevel=operator');
   await expect.poll(extend, soon).toBeNull();
   await site.on('server1', 'sacctmgr -i modify user kim set adminlevel=none');
   expect((await sessions()).find((each) => each.id === id)?.job?.timeLimitSeconds).toBe(3 * 3600);

@@ -1,4 +1,4 @@
-// Steps that give every host the configured users and groups, with the same IDs and memberships.
+// Steps that give every host the configured users and groups, with the same IDs, memberships and access.
 
 import type {Finding} from '../../base/core/finding.ts';
 import {membershipKey, membershipRecordPath} from '../../base/core/memberships.ts';
@@ -7,11 +7,16 @@ import type {HostName} from '../../base/core/service.ts';
 import {compressHostlist} from '../../base/core/slurm-hostlist.ts';
 import type {Snapshot} from '../../base/core/snapshot.ts';
 import {t} from '../../base/text/phrases.ts';
-import {userNames} from '../../engine/config/hosts.ts';
+import {controllersWith, isController, userNames} from '../../engine/config/hosts.ts';
+import {inactiveNames, isActive, peopleOf} from '../../engine/config/people.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {homesDirectory} from '../../engine/config/storage.ts';
 import {idempotentProgram} from '../command-operations.ts';
-import {plannedHosts, surveyOf} from '../platform.ts';
+import {hostnames} from '../hostnames.ts';
+import {accessSteps, killProcessSteps} from '../people/access.ts';
+import {directorySteps} from '../people/directory.ts';
+import {peopleRefusals} from '../people/refusals.ts';
+import {plannedHosts, plannedSlurmNodes, surveyOf} from '../platform.ts';
 import {step} from '../step.ts';
 import {derivedGid, revokedMemberships} from './revoked-memberships.ts';
 
@@ -34,23 +39,33 @@ export function userSteps(stage: string, snapshot: Snapshot, config: ClusterConf
     ...[membershipRecordPath, homesDirectory(config), groups.join(), ...users],
   );
   const revokedOn = revokedMemberships(snapshot, config);
+  const directoryOn = directorySteps(snapshot, config);
+  const accessOn = accessSteps(config);
+  const inactive = inactiveNames(config);
+  // On these hosts, the processes are killed after Slurm has cancelled the jobs.
+  const jobHosts = new Set(
+    controllersWith(config, 'slurm').length === 0
+      ? []
+      : hostnames(plannedSlurmNodes(snapshot, config).filter((node) => !isController(config, node))),
+  );
   return hosts.flatMap((on) => {
     const revoked = revokedOn(on).map(membershipKey);
     const hasRecordedMemberships = (surveyOf(snapshot, on)?.groups?.granted ?? []).length > 0;
-    const leave = () =>
-      step({
-        stage,
-        on,
-        title: t('remove users from groups that the configuration no longer gives them'),
-        operation: idempotentProgram('host/leave-groups', 'remove', ...revoked),
-      });
-    // The second step rewrites the record, so the memberships that it forgets must be gone by then.
+    const leave = () => ({
+      on,
+      title: t('remove users from groups that the configuration no longer gives them'),
+      operation: idempotentProgram('host/leave-groups', 'remove', ...revoked),
+    });
     return [
+      ...directoryOn(on),
+      // The next step rewrites the record, so the memberships that it forgets must be gone by then.
       ...(revoked.length > 0 ? [leave()] : []),
       ...(groups.length + users.length > 0 || hasRecordedMemberships
-        ? [step({stage, on, title: t('create the users'), operation: create})]
+        ? [{on, title: t('create the users'), operation: create}]
         : []),
-    ];
+      ...accessOn(on),
+      ...(jobHosts.has(on) ? [] : killProcessSteps(on, inactive)),
+    ].map((each) => step({...each, stage}));
   });
 }
 
@@ -62,7 +77,7 @@ function userArgs(snapshot: Snapshot, config: ClusterConfig, hosts: readonly Hos
       .filter(([, gid]) => gid >= firstOrdinaryGid),
   );
   const group = (name: string): string => `${name}=${config.groups?.[name] ?? existing.get(name) ?? derivedGid(name)}`;
-  return (config.users ?? [])
+  return peopleOf(config)
     .filter(({uid, groups = []}) => uid !== undefined || groups.length > 0)
     .map(({name, uid, gid = uid, groups = []}) => [name, uid, gid, groups.map(group).join()].join(':'));
 }
@@ -71,6 +86,7 @@ function userArgs(snapshot: Snapshot, config: ClusterConfig, hosts: readonly Hos
 export function userFindings(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
   const hosts = userHosts(snapshot, config);
   return [
+    ...peopleRefusals(snapshot, config, hosts),
     ...userIdFindings(snapshot, config, hosts),
     ...groupIdFindings(snapshot, config, hosts),
     ...homeFindings(snapshot, config, hosts),
@@ -87,14 +103,22 @@ function describeByHost(found: ReadonlyMap<string, readonly HostName[]>): string
  * directory service, and are only compared between the hosts and with their configured GID.
  */
 function userIdFindings(snapshot: Snapshot, config: ClusterConfig, hosts: readonly HostName[]): readonly Finding[] {
+  const connected = hosts.filter(
+    (host) => config.directory === undefined || surveyOf(snapshot, host)?.people?.usesDirectory,
+  );
   return userNames(config).flatMap((user): readonly Finding[] => {
-    const {uid, gid = uid} = config.users?.find(({name}) => name === user) ?? {};
-    const found = Map.groupBy(hosts, (host) => surveyOf(snapshot, host)?.users?.[user] ?? '-');
+    const {uid, gid = uid, state} = config.users?.find(({name}) => name === user) ?? {};
+    // The directory may have deleted a person who has left.
+    if (uid === undefined && !isActive({state})) return [];
+    const found = Map.groupBy(
+      uid === undefined ? connected : hosts,
+      (host) => surveyOf(snapshot, host)?.users?.[user] ?? '-',
+    );
     const wanted = `${uid}:${gid}`;
     const numbers = describeByHost(found);
     if (uid === undefined) {
       const hasOtherGid = gid !== undefined && [...found.keys()].some((each) => !each.endsWith(`:${gid}`));
-      return found.size === 1 && !found.has('-') && !hasOtherGid
+      return found.size <= 1 && !found.has('-') && !hasOtherGid
         ? []
         : [{code: 'UserDiffers', level: 'warning', where: 'cluster', params: {user, numbers}}];
     }

@@ -6,6 +6,7 @@ import {readingValue} from '../../base/core/reading.ts';
 import type {HostName} from '../../base/core/service.ts';
 import {readingOf, type Snapshot} from '../../base/core/snapshot.ts';
 import {hostNamed} from '../../engine/config/hosts.ts';
+import {peopleOf} from '../../engine/config/people.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {surveyOf} from '../platform.ts';
 
@@ -16,17 +17,19 @@ export function derivedGid(name: string): number {
 
 /**
  * A membership that the configuration lacks is removed if `setup` granted it, or if the configuration manages both the
- * user and the group. All others belong to the site. The second rule spares the account that hpcha-tui logs in as,
+ * user and the group, or if the person is removed. All others belong to the site.
+ * The second rule spares the account that hpcha-tui logs in as,
  * which may owe its privileges to the group.
  */
 export function revokedMemberships(
   snapshot: Snapshot,
   config: ClusterConfig,
 ): (host: HostName) => readonly Membership[] {
-  const configured = membershipsOf(config.users ?? []);
+  const configured = membershipsOf(peopleOf(config));
   const wanted = new Set(configured.map(membershipKey));
   const namedGroups = new Set([...Object.keys(config.groups ?? {}), ...configured.map(({group}) => group)]);
   const managedUsers = new Set((config.users ?? []).flatMap(({name, uid}) => (uid === undefined ? [] : name)));
+  const removedUsers = new Set(config.users?.filter(({state}) => state === 'removed').map(({name}) => name));
   const grantedWithoutRecord = config.nodes.controllers.flatMap(
     ({hostname}) => surveyOf(snapshot, hostname)?.groups?.grantedByPortalConfig ?? [],
   );
@@ -42,7 +45,7 @@ export function revokedMemberships(
       return members
         .map((user) => ({group, user}))
         .filter((each) => !wanted.has(membershipKey(each)))
-        .filter((each) => granted.has(membershipKey(each)) || isManaged(each.user));
+        .filter((each) => granted.has(membershipKey(each)) || isManaged(each.user) || removedUsers.has(each.user));
     });
   };
 }

@@ -23,6 +23,43 @@ export const userRecords = defineFindings({
       '사용자를 유지하려면 slurm.accounts에서 해당 어카운트의 users에 이름을 추가하십시오.',
     ],
   }),
+  UsersDropped: refusal({
+    en: [
+      'The cluster has these users, which the configuration file lacks: {users}. Deleting an entry does not end the access. The file may also be an older copy.',
+      'Use the newest file, or restore the entries and run hpcha-tui user remove NAME.',
+    ],
+    ko: [
+      '클러스터에 있는 다음 사용자가 설정 파일에는 없습니다: {users}. 항목을 지워도 접근 권한은 없어지지 않습니다. 파일이 이전 사본일 수도 있습니다.',
+      '최신 파일을 사용하거나, 항목을 되살린 뒤 hpcha-tui user remove NAME을 실행하십시오.',
+    ],
+    override: {
+      scope: 'cluster',
+      risk: {
+        en: 'The accounts stay on the hosts, and hpcha-tui no longer manages them. Their users may still log in.',
+        ko: '계정은 호스트에 남고 hpcha-tui는 더 이상 관리하지 않습니다. 해당 사용자가 계속 로그인할 수 있습니다.',
+      },
+    },
+  }),
+  UserIsNeeded: refusal({
+    en: [
+      'The user {user} cannot be disabled, because it is a system account or the account that hpcha-tui logs in as.',
+      'Delete state from its entry, or first set ssh.user to another account.',
+    ],
+    ko: [
+      '사용자 {user}은(는) 시스템 계정이거나 hpcha-tui가 로그인에 쓰는 계정이므로 비활성화할 수 없습니다.',
+      '항목에서 state를 지우거나, 먼저 ssh.user를 다른 계정으로 바꾸십시오.',
+    ],
+  }),
+  UserNumberInUse: refusal({
+    en: [
+      'The user {user} cannot get the UID {uid}, because {holder} has it on {hosts}.',
+      'Choose another UID, with --uid or under users.',
+    ],
+    ko: [
+      '{hosts}에서 {holder}이(가) UID {uid}을(를) 쓰고 있으므로 사용자 {user}에게 이 UID를 줄 수 없습니다.',
+      '--uid 또는 users에서 다른 UID를 지정하십시오.',
+    ],
+  }),
   GroupNumberTaken: refusal({
     en: [
       'The group {group} is configured with the GID {wanted}, but the hosts have: {numbers}. Existing groups are never renumbered, because their files would keep the old GID.',

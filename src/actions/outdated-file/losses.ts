@@ -7,6 +7,7 @@ import {slurmEntities} from '../../base/core/slurm-conf.ts';
 import {compressHostlist} from '../../base/core/slurm-hostlist.ts';
 import {t} from '../../base/text/phrases.ts';
 import {publicConfigText, secretValues} from '../../engine/config/public-config.ts';
+import {lostAccess} from '../people/deployed-people.ts';
 import {siteFileText} from '../site-files.ts';
 import {type Comparison, deployedControllers} from './deployed.ts';
 import {deployedSettings} from './deployed-settings.ts';
@@ -19,7 +20,7 @@ import {type SettingDifference, type SettingPath, settingDifferences} from './se
  * operator has added something since the plan was confirmed.
  */
 export function withLossesStated(plan: Plan, comparison: Comparison): Plan {
-  const losses = [...lossSentences(comparison), ...lostMemberships(plan)];
+  const losses = [...lostAccess(comparison), ...lossSentences(comparison), ...lostMemberships(plan)];
   if (losses.length === 0) return plan;
   return {
     ...plan,

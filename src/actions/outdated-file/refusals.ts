@@ -8,6 +8,7 @@ import {compressHostlist} from '../../base/core/slurm-hostlist.ts';
 import {allHosts} from '../../engine/config/hosts.ts';
 import {criticalFinding} from '../common-findings.ts';
 import {hostnames} from '../hostnames.ts';
+import {droppedUserBlockers} from '../people/deployed-people.ts';
 import {type Comparison, deployedControllers} from './deployed.ts';
 import {controllersIn, deployedSettings} from './deployed-settings.ts';
 import {changedSecrets} from './secrets.ts';
@@ -18,6 +19,7 @@ export function outdatedFileBlockers(comparison: Comparison): readonly Finding[]
   );
   return [
     ...droppedHostBlockers(comparison),
+    ...droppedUserBlockers(comparison),
     ...[...Map.groupBy(rotated, ({rotation}) => rotation)].map(([secret, own]) =>
       amendFinding(criticalFinding('SecretChanged', {secret, keys: own.map(({key}) => key).join(', ')}), {
         overridable: true,

@@ -5,6 +5,7 @@ import type {Step} from '../../base/core/plan.ts';
 import {accountsParentsFirst} from '../../base/core/slurm-account-order.ts';
 import {t} from '../../base/text/phrases.ts';
 import {accountingHosts} from '../../engine/config/hosts.ts';
+import {associationsOf, peopleOf} from '../../engine/config/people.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {idempotentProgram} from '../command-operations.ts';
 import {step} from '../step.ts';
@@ -49,7 +50,10 @@ function convergeStep(stage: string, config: ClusterConfig, {title, identity, se
   return [step({stage, on, title, operation})];
 }
 
-function entitiesOf({slurm, users = []}: ClusterConfig): readonly Entity[] {
+function entitiesOf(config: ClusterConfig): readonly Entity[] {
+  const {slurm} = config;
+  const users = peopleOf(config);
+  const membersOf = Map.groupBy(associationsOf(config), ({account}) => account);
   const qos = new Set([...Object.keys(slurm.qos ?? {}), ...slurm.partitions.flatMap((each) => each.qos ?? [])]);
   const accounts = [
     ...new Set([...accountsParentsFirst(slurm.accounts ?? {}), ...users.flatMap(({account}) => account ?? [])]),
@@ -57,8 +61,7 @@ function entitiesOf({slurm, users = []}: ClusterConfig): readonly Entity[] {
   return [
     ...[...qos].map((name) => entity(t('configure the QOS {name}', {name}), ['qos', name, ''], slurm.qos?.[name])),
     ...accounts.flatMap((name) => {
-      const {parent, fairshare, qos: allowed, limits, users: members = []} = slurm.accounts?.[name] ?? {};
-      const defaultUsers = users.filter(({account}) => account === name).map((user) => user.name);
+      const {parent, fairshare, qos: allowed, limits} = slurm.accounts?.[name] ?? {};
       return [
         entity(t('configure the Slurm account {name}', {name}), ['account', name, ''], {
           parent,
@@ -66,11 +69,11 @@ function entitiesOf({slurm, users = []}: ClusterConfig): readonly Entity[] {
           'qos+': allowed?.join(),
           ...limits,
         }),
-        ...[...new Set([...defaultUsers, ...members])].map((user) =>
+        ...(membersOf.get(name) ?? []).map(({user, isDefault}) =>
           entity(
             t('add {user} to the Slurm account {name}', {user, name}),
             ['user', user, name],
-            defaultUsers.includes(user) ? {DefaultAccount: name} : {},
+            isDefault ? {DefaultAccount: name} : {},
           ),
         ),
       ];

@@ -6,6 +6,7 @@ import {type Association, associationRecordPath} from '../../base/core/slurm-ass
 import type {Snapshot} from '../../base/core/snapshot.ts';
 import {t} from '../../base/text/phrases.ts';
 import {accountingHosts, controllersWith} from '../../engine/config/hosts.ts';
+import {associationsOf, inactiveNames} from '../../engine/config/people.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {idempotentProgram} from '../command-operations.ts';
 import {hostnames} from '../hostnames.ts';
@@ -21,13 +22,7 @@ function keyOf({user, account}: Association): string {
 /** Each record is on the controller that added the association. */
 function revokedAssociations(snapshot: Snapshot, config: ClusterConfig) {
   if (accountingHosts(config).length === 0) return [];
-  const configured = [
-    ...(config.users ?? []).flatMap(({name: user, account}) => (account === undefined ? [] : {user, account})),
-    ...Object.entries(config.slurm.accounts ?? {}).flatMap(([account, {users = []}]) =>
-      users.map((user) => ({user, account})),
-    ),
-  ];
-  const wanted = new Set(configured.map(keyOf));
+  const wanted = new Set(associationsOf(config).map(keyOf));
   return hostnames(controllersWith(config, 'slurm')).flatMap((on) =>
     (surveyOf(snapshot, on)?.slurmAssociations ?? [])
       .filter((each) => !wanted.has(keyOf(each)))
@@ -50,7 +45,9 @@ export function revokeAssociationSteps(stage: string, snapshot: Snapshot, config
 }
 
 export function revokedAssociationNotes(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
-  const byAccount = Map.groupBy(revokedAssociations(snapshot, config), ({account}) => account);
+  const inactive = new Set(inactiveNames(config));
+  const ofActiveUsers = revokedAssociations(snapshot, config).filter(({user}) => !inactive.has(user));
+  const byAccount = Map.groupBy(ofActiveUsers, ({account}) => account);
   return [...byAccount].map(([account, members]) => {
     const params = {account, users: [...new Set(members.map(({user}) => user))].join(', ')};
     return {code: 'UsersLeaveSlurmAccount', level: 'warning', where: 'cluster', service: 'slurm', params};

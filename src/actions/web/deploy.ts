@@ -13,6 +13,7 @@ import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {waitOnly} from '../command-operations.ts';
 import {filesStep, writeStep} from '../file-steps.ts';
 import {packageStep} from '../package-step.ts';
+import {portalUserSteps} from '../people/portal-users.ts';
 import type {Phase, PhasePart} from '../phase.ts';
 import {distributionOn} from '../platform.ts';
 import {unreadableFiles} from '../site-files.ts';
@@ -37,6 +38,7 @@ const stages: readonly Stage[] = [
   {id: 'web-proxy-reload', title: t('Web: reload nginx if its files changed'), mode: 'rolling'},
   {id: 'web-authority', title: t('Web: obtain the ACME certificate'), mode: 'rolling'},
   {id: 'web-ready', title: t('Web: wait for all services'), mode: 'parallel'},
+  {id: 'web-users', title: t('Web: portal users'), mode: 'parallel'},
 ];
 
 export const webPhase: Phase = {
@@ -65,6 +67,7 @@ function planWeb(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       ...hosts.flatMap((on) => acmeSteps('web-authority', on, config)),
       ...hosts.flatMap((on) => readySteps('web-ready', on)),
       ...fingerprintSteps('web-ready', config),
+      ...portalUserSteps('web-users', config),
       ...appSteps(snapshot, config),
     ],
     notes: [...grafanaNotes(snapshot, config), ...withheldAppFindings(config.web.apps)],

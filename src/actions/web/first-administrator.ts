@@ -2,6 +2,7 @@
 
 import {executablePath} from '../../base/core/executable-path.ts';
 import type {Step} from '../../base/core/plan.ts';
+import type {HostName} from '../../base/core/service.ts';
 import {t} from '../../base/text/phrases.ts';
 import {controllersWith} from '../../engine/config/hosts.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
@@ -14,15 +15,20 @@ import {step} from '../step.ts';
 export const firstPasswordSecret = 'once.web_administrator';
 export const administratorStep = t('create the first administrator');
 
+/** The controller that changes the portal's users. It has a database node of its own if any does. */
+export function administrationHost(config: ClusterConfig): HostName | undefined {
+  const controllers = controllersWith(config, 'web');
+  return (controllers.find(({services}) => services.mariadb) ?? controllers[0])?.hostname;
+}
+
 /** The executable creates the tables of auth_db and, if there is no administrator yet, the first one. */
 export function administratorSteps(stage: string, config: ClusterConfig): readonly Step[] {
-  const host =
-    controllersWith(config, 'web').find(({services}) => services.mariadb) ?? controllersWith(config, 'web')[0];
-  if (host === undefined) return [];
+  const on = administrationHost(config);
+  if (on === undefined) return [];
   return [
     step({
       stage,
-      on: host.hostname,
+      on,
       title: administratorStep,
       operation: {
         kind: 'exec',

@@ -7,6 +7,7 @@ import type {Secret} from '../../base/core/secret.ts';
 import {accountsParentsFirst} from '../../base/core/slurm-account-order.ts';
 import {placeholderNames, unknownPlaceholders} from '../../base/core/web/alert-template.ts';
 import {t} from '../../base/text/phrases.ts';
+import {checkPeople} from './check-people.ts';
 import {checkSlurmAccountEffects} from './check-slurm-accounts.ts';
 import {allHosts, observersOf} from './hosts.ts';
 import type {KeyPath, Report} from './message.ts';
@@ -120,6 +121,7 @@ export function checkSite(config: ClusterConfig, report: Report): void {
   if (new Set(included).size < included.length)
     report('error', ['slurm', 'include'], t('two of these files have the same name'));
   checkUsersAndAccounts(config, report);
+  checkPeople(config, report);
 }
 
 function checkUsersAndAccounts(config: ClusterConfig, report: Report): void {

@@ -3,6 +3,7 @@
 import {sameKey} from '../../base/core/slurm-conf.ts';
 import {t} from '../../base/text/phrases.ts';
 import type {ConfigMessage, Report} from './message.ts';
+import {isActive} from './people.ts';
 import type {ClusterConfig} from './schema.ts';
 
 /** These warnings matter only when the file is checked or applied, so other commands do not repeat them. */
@@ -47,5 +48,8 @@ export function checkSlurmAccountEffects(config: ClusterConfig, report: Report):
 
 function usersWithoutAccount({users = [], slurm}: ClusterConfig): readonly string[] {
   const members = new Set(Object.values(slurm.accounts ?? {}).flatMap((account) => account.users ?? []));
-  return users.filter(({name, account}) => account === undefined && !members.has(name)).map(({name}) => name);
+  return users
+    .filter(isActive)
+    .filter(({name, account}) => account === undefined && !members.has(name))
+    .map(({name}) => name);
 }

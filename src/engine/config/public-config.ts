@@ -63,6 +63,7 @@ export function secretValues(config: ClusterConfig): SecretValues {
     ['web.session_secret', config.web.session_secret],
     ['web.jwt_secret', config.web.jwt_secret],
     ['web.grafana_password', config.web.grafana_password],
+    ['directory.bind_password', config.directory?.bind_password],
     ['web.proxy', config.web.proxy],
     ['web.oidc.client_secret', config.web.oidc?.client_secret],
     ['web.saml.encryption_key', config.web.saml?.encryption_key],

@@ -4,20 +4,9 @@
 import * as z from 'zod';
 import {defaultLoginLimits} from '../../base/core/login-limits.ts';
 import {Secret} from '../../base/core/secret.ts';
-import {unixNamePattern} from '../../base/core/unix-name.ts';
+import {peopleKeys, unixName} from './people-schema.ts';
 import {isAccountingOption} from './slurm-options.ts';
-import {
-  absolutePath,
-  accountNumber,
-  hostname,
-  localPath,
-  ownSettings,
-  port,
-  secret,
-  slurmName,
-} from './value-schemas.ts';
-
-const unixName = z.string().regex(unixNamePattern, 'a Unix user or group name');
+import {absolutePath, hostname, localPath, ownSettings, port, secret, slurmName} from './value-schemas.ts';
 
 const limits = ownSettings((key) => !/^(name|where|set|cluster)$/i.test(key)).describe(
   'Limits by their sacctmgr names, such as Priority, MaxWall or GrpTRES.',
@@ -131,29 +120,7 @@ const channelSchema = z.strictObject({
 const percent = z.int().min(1).max(100).optional();
 
 export const siteKeys = {
-  users: z
-    .array(
-      z.strictObject({
-        name: unixName.describe('User name.'),
-        uid: accountNumber
-          .optional()
-          .describe(
-            'UID with which the user is created on every host. Omit it for a user from LDAP or SSSD, whose IDs are then only checked for consistency.',
-          ),
-        gid: accountNumber.optional().describe('GID of the primary group. Default: the same as uid.'),
-        groups: z
-          .array(unixName)
-          .optional()
-          .describe('Supplementary groups. setup removes the user from a group that is deleted from this list.'),
-        account: slurmName.optional().describe('Default Slurm account of the user.'),
-      }),
-    )
-    .optional()
-    .describe('Unix users of the cluster. Existing users are never renumbered or removed.'),
-  groups: z
-    .record(unixName, accountNumber)
-    .optional()
-    .describe('GIDs of supplementary groups, by group name. Default: a GID derived from the name.'),
+  ...peopleKeys,
   login_limits: z
     .strictObject({
       memory_percent: percent.describe(

@@ -10,6 +10,7 @@ import {
   parseMembershipRecord,
 } from '../../base/core/memberships.ts';
 import {t} from '../../base/text/phrases.ts';
+import {peopleOf} from '../../engine/config/people.ts';
 import {publicConfigPath} from '../../engine/config/public-config.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {SiteReader} from './site-reader.ts';
@@ -20,7 +21,7 @@ export const groupPaths: readonly string[] = [groupFile, membershipRecordPath, p
 
 export async function readGroups(site: SiteReader, config: ClusterConfig): Promise<GroupFacts | undefined> {
   if (!site.has(groupFile)) return undefined;
-  const names = membershipsOf(config.users ?? []).map(({group}) => group);
+  const names = membershipsOf(peopleOf(config)).map(({group}) => group);
   const keys = [...new Set([...names, ...Object.entries(config.groups ?? {}).flat()])].map(String);
   const hasRecord = site.has(membershipRecordPath);
   const [withMembers, named, granted, grantedByPortalConfig] = await Promise.all([

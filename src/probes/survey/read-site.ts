@@ -3,6 +3,7 @@
 import {basename} from 'node:path';
 import type {Argv} from '../../base/core/argv.ts';
 import type {SurveyFacts} from '../../base/core/facts/survey.ts';
+import {directorySettingsPath} from '../../base/core/people.ts';
 import type {ReadCommand} from '../../base/core/read-command.ts';
 import {recordedAssociations, sacctmgrRecordDirectory} from '../../base/core/slurm-associations.ts';
 import {editableFiles, inProgressDirectory, lastWrittenDirectory} from '../../base/core/written-files.ts';
@@ -12,6 +13,7 @@ import type {HostReader} from '../../engine/transport/host.ts';
 import {defineCommand} from '../read-kit.ts';
 import {deployedPaths, readDeployed} from './read-deployed.ts';
 import {groupPaths, readGroups} from './read-groups.ts';
+import {readPeople} from './read-people.ts';
 import type {SiteReader} from './site-reader.ts';
 
 type SiteFacts = Pick<
@@ -20,6 +22,7 @@ type SiteFacts = Pick<
   | 'users'
   | 'homes'
   | 'groups'
+  | 'people'
   | 'slurmAssociations'
   | 'gpuDevices'
   | 'underWay'
@@ -45,6 +48,7 @@ export function siteFilesCommand({slurm}: ClusterConfig): ReadCommand {
       inProgressDirectory,
       glusterInfo,
       ...groupPaths,
+      directorySettingsPath,
       ...deployedPaths,
       '/dev',
       '/dev/dri',
@@ -90,13 +94,14 @@ export async function readSite(reader: HostReader, config: ClusterConfig, signal
   const accounts = [...passwd.matchAll(/^([^:\n]+):[^:]*:(\d+:\d+):[^:]*:([^:]*):/gm)];
   const site: SiteReader = {host: reader.host, has: (path) => existingPaths.includes(path), run: runAsRoot};
   // Every host has /dev. An empty listing must not make a host count as undeployed.
-  const [groups, deployed] = await Promise.all([
+  const [people, groups, deployed] = await Promise.all([
+    readPeople(site, config),
     readGroups(site, config),
     site.has('/dev') ? readDeployed(site, config) : {},
   ]);
   return {
     ...deployed,
-    ...(groups && {groups}),
+    ...(groups && {groups, people}),
     ...(site.has(sacctmgrRecordDirectory) && {slurmAssociations: recordedAssociations(existingPaths)}),
     edited: edited.flat(),
     underWay: existingPaths.filter((path) => path.startsWith(`${inProgressDirectory}/`)).map((path) => basename(path)),

@@ -4,6 +4,7 @@ import {existsSync} from 'node:fs';
 import {copyFile, mkdir, writeFile} from 'node:fs/promises';
 import {join, resolve} from 'node:path';
 import * as z from 'zod';
+import {directoryPackages} from '../../actions/people/directory.ts';
 import {
   type Distribution,
   debianArch,
@@ -85,7 +86,13 @@ export async function runBundle(io: CliIo, options: CommandOptions): Promise<num
     system: id,
     architecture: debianArch(process.arch),
     sources,
-    groups: [...packageGroups, basePackages, add, ...(options['apps'] === true ? Object.values(appPackages) : [])],
+    groups: [
+      ...packageGroups,
+      basePackages,
+      directoryPackages,
+      add,
+      ...(options['apps'] === true ? Object.values(appPackages) : []),
+    ],
     signal: io.signal,
     progress: (done, total) =>
       io.stderr(`${byteProgress(done, total)}  ${io.stdoutIsTty && done < total ? '\r' : '\n'}`),

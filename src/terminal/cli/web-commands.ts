@@ -73,6 +73,10 @@ export function addAdministratorCommand(program: Command, bind: Bind): void {
       if (what === 'first') return makeAdministrator(file, io);
       if (what === 'reencrypt')
         return (await import('../../portal/auth/second-factor/reencrypt.ts')).reencryptSecondFactors(file, io);
+      if (what === 'check-people' || what === 'apply-people') {
+        const {applyPeople, checkPeople} = await import('../../portal/auth/apply-people.ts');
+        return (what === 'check-people' ? checkPeople : applyPeople)(file, user, io);
+      }
       if (user !== '' && (what === 'reset' || what === 'pending')) {
         const {passwordPending, resetFromStdin} = await import('../../portal/auth/administrator.ts');
         return what === 'reset' ? resetFromStdin(file, user, io) : passwordPending(file, user, io);

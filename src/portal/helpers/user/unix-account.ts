@@ -3,6 +3,7 @@
 import {constants} from 'node:fs';
 import {chown, mkdir, open, readFile} from 'node:fs/promises';
 import {HpchaError} from '../../../base/core/error.ts';
+import {inactiveUsersPath} from '../../../base/core/people.ts';
 import {systemCode} from '../../../base/core/system-code.ts';
 import {WebRefusal} from '../../app/web-refusal.ts';
 import {type PathNames, pathOf} from '../../files/path-rules.ts';
@@ -86,7 +87,18 @@ export async function lookUpAccount(name: string, now: number): Promise<UnixAcco
     today: Math.floor(now / dayMs),
   });
   if (flaw !== null) throw unfit(name, flaw);
+  // An account of a directory has no shadow entry that could be expired.
+  if ((await inactiveUsers()).includes(name)) throw unfit(name, 'locked');
   return account;
+}
+
+async function inactiveUsers(): Promise<readonly string[]> {
+  try {
+    return (await readFile(inactiveUsersPath, 'utf8')).split('\n');
+  } catch (thrown) {
+    if (systemCode(thrown) === 'ENOENT') return [];
+    throw thrown;
+  }
 }
 
 /** A working directory that every account can enter, so that the process keeps no reference to root's. */

@@ -1,9 +1,11 @@
 // Shows a one-time portal password exactly once, and only if this run has set it.
 
+import {portalPasswordPrefix} from '../../../actions/people/portal-users.ts';
 import {firstPasswordSecret} from '../../../actions/web/first-administrator.ts';
 import {newPasswordSecret} from '../../../actions/web/reset-web-password.ts';
 import type {Language} from '../../../base/core/message.ts';
-import {foldRunEvent, noProgress, type RunProgress} from '../../../base/core/run-progress.ts';
+import {newPasswordsPrefix} from '../../../base/core/people.ts';
+import {foldRunEvent, noProgress, type RunProgress, type StepProgress} from '../../../base/core/run-progress.ts';
 import type {SecretValues} from '../../../base/core/secret.ts';
 import {systemClock} from '../../../base/system/clock.ts';
 import {loginText} from '../../../base/text/commands.ts';
@@ -35,17 +37,29 @@ export function firstPasswordText(progress: RunProgress, once: SecretValues, lan
   return Object.entries(passwords)
     .map(([name, {textId, name: userName}]) => {
       const password = once.get(name)?.reveal();
-      const state = stepState(progress, name);
+      const state = stepUsing(progress, name)?.state;
       if (password === undefined || (state !== 'changed' && state !== 'unknown')) return '';
       const target = progress.started?.plan.target ?? '';
       return `\n${loginText(language, textId)}\n${state === 'changed' ? '' : `${loginText(language, 'doubt')}\n`}    name      ${userName(target)}\n    password  ${password}\n`;
     })
+    .concat(newUserTexts(progress, once, language))
     .join('');
 }
 
-function stepState({started, steps}: RunProgress, secret: string): string | undefined {
+/** One step has a password for every portal user, and names those whom it has created. */
+function newUserTexts(progress: RunProgress, once: SecretValues, language: Language): readonly string[] {
+  const first = [...once.keys()].find((name) => name.startsWith(portalPasswordPrefix));
+  const saw = first === undefined ? '' : String(stepUsing(progress, first)?.saw ?? '');
+  const entries = saw
+    .split('\n')
+    .flatMap((line) => (line.startsWith(newPasswordsPrefix) ? line.slice(newPasswordsPrefix.length).split(' ') : []))
+    .map((name) => `    name      ${name}\n    password  ${once.get(`${portalPasswordPrefix}${name}`)?.reveal()}\n`);
+  return entries.length === 0 ? [] : [`\n${loginText(language, 'newPassword')}\n`, ...entries];
+}
+
+function stepUsing({started, steps}: RunProgress, secret: string): StepProgress | undefined {
   const found = started?.plan.steps.find(({operation}) => secretNames(operation).includes(secret));
-  return found === undefined ? undefined : steps[found.id]?.state;
+  return found === undefined ? undefined : steps[found.id];
 }
 
 // The one-time passwords of a console's runs are printed after the console has closed, because its screen is recorded.
