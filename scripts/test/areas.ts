@@ -33,6 +33,7 @@ const patterns = {
   drills: /^(src\/(actions\/drill|(runner|core)\/drill\/)|programs\/drill\/)/,
   selfTest: /^src\/actions\/(test|verify)/,
   maintenance: /^src\/(actions|cli)\/(maintenance|drain|stop|start-part|degraded-start|can-stop)/,
+  people: /^(src\/actions|templates|programs)\/people\/|^src\/cli\/(user|host-accounts)/,
   hosts: /^(src\/(actions|probes)\/host|templates\/prepare|programs\/(host|packages)|src\/bundle)\//,
   ansible: /^src\/ansible\//,
   console: /^src\/(views|state|report|cli\/console)\//,

@@ -18,6 +18,7 @@ export type Coverage = {
 };
 
 export const coverage: Readonly<Record<string, Coverage>> = {
+  'active-directory': {minutes: 10, subjects: ['people', 'signIn']},
   adopt: {minutes: 8, subjects: ['adopt'], also: ['galera', 'volume', 'slurm'], parts: 2},
   'alert-outage': {minutes: 14, subjects: ['alerts']},
   ansible: {minutes: 1, subjects: ['ansible']},
@@ -71,6 +72,7 @@ export const coverage: Readonly<Record<string, Coverage>> = {
   'pam-adopt': {minutes: 7, subjects: ['slurm'], rotation: 'platform'},
   'parallel-jobs': {minutes: 2, subjects: ['slurm'], also: ['hosts']},
   'phases-data': {minutes: 4, subjects: ['setup', 'volume', 'galera', 'hosts']},
+  people: {minutes: 8, subjects: ['people'], also: ['signIn', 'slurm']},
   posture: {minutes: 3, subjects: ['diagnosis']},
   power: {minutes: 13, subjects: ['power']},
   'redis-cluster': {minutes: 4, subjects: ['redis']},

@@ -7,8 +7,6 @@ import type {Snapshot} from '../../base/core/snapshot.ts';
 import {t} from '../../base/text/phrases.ts';
 import {isLoginNode, isSlurmNode} from '../../engine/config/hosts.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
-import {homesDirectory} from '../../engine/config/storage.ts';
-import {idempotentProgram} from '../command-operations.ts';
 import {backupTimeoutMs} from '../mariadb/backup-steps.ts';
 import {packageStep} from '../package-step.ts';
 import {plannedComputeNodes} from '../platform.ts';
@@ -47,13 +45,4 @@ export function siteSteps(stage: string, snapshot: Snapshot, config: ClusterConf
         );
     }),
   ];
-}
-
-/** Creates the home directories from one controller, after their file system is mounted there. */
-export function homeSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
-  const users = (config.users ?? []).flatMap(({name, uid, gid = uid}) =>
-    uid === undefined ? [] : `${name}:${uid}:${gid}`,
-  );
-  const operation = idempotentProgram('host/homes', 'add', homesDirectory(config), ...users);
-  return users.length === 0 ? [] : [step({stage, on, title: t('create the home directories'), operation})];
 }

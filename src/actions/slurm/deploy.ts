@@ -22,6 +22,7 @@ import {nodeHealthSteps} from '../health/node-health.ts';
 import {chains, withHealthChecks} from '../health/site-programs.ts';
 import {hostnames} from '../hostnames.ts';
 import {packageStep} from '../package-step.ts';
+import {slurmAccess} from '../people/slurm-access.ts';
 import type {Phase, PhasePart} from '../phase.ts';
 import {inSequence, type PlanFragment} from '../plan-fragment.ts';
 import {distributionOn, plannedComputeNodes, plannedSlurmNodes} from '../platform.ts';
@@ -62,7 +63,7 @@ import {retireControllerSteps, stopOtherKindStep} from './manual/deploy-manual.t
 import {slurmPaths} from './paths.ts';
 import {cannotUseCgroups, processTracking, trackingNotes} from './process-tracking.ts';
 import {removeUnusedFilesStep} from './remove-unused-files.ts';
-import {revokeAssociationSteps, revokedAssociationNotes} from './revoked-associations.ts';
+import {revokedAssociationNotes} from './revoked-associations.ts';
 import {jobProtectionSteps, validationSteps} from './validate-settings.ts';
 
 const validationStage: Stage = {id: 'slurm-try', title: t('Slurm: validate the settings'), mode: 'parallel'};
@@ -108,6 +109,7 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   const tracking = processTracking(snapshot, config);
   const stateExport = stateOutOfStores(snapshot, config);
   const stateSetup = statePart(snapshot, config);
+  const access = slurmAccess(snapshot, config);
   const pam = pamAdopt(snapshot, config);
   const modules = createModuleTree(config);
   const checks = userChecks(config);
@@ -120,6 +122,7 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       ...installStages,
       ...stateSetup.stages,
       ...daemonStages,
+      ...access.stages,
       ...pam.stages,
       ...modules.stages,
       ...checks.stages,
@@ -130,7 +133,6 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       ...accountingSteps(snapshot, config),
       ...associationSteps('slurm-cluster', config),
       ...resourceLimitSteps('slurm-limits', config),
-      ...revokeAssociationSteps('slurm-limits', snapshot, config),
       ...gpuSteps(snapshot, config, nodes),
       ...idleSupervisorRestarts(snapshot, config),
       ...controllerSteps(config, firstController(snapshot, config)),
@@ -143,6 +145,7 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       ...hostnames(controllersWith(config, 'slurm')).map((on) => removeUnusedFilesStep('slurm-standbys', on, config)),
       ...stateSetup.steps,
       ...stateExport.steps,
+      ...access.steps,
       ...pam.steps,
       ...modules.steps,
       ...checks.steps,

@@ -122,6 +122,7 @@ export const ownFiles: readonly string[] = [
   '/etc/nginx/hpcha-include.conf',
   '/etc/pam.d/hpcha',
   '/etc/security/limits.d/*-hpcha.conf',
+  '/etc/ssh/hpcha_user_keys',
   '/etc/sysctl.d/*-hpcha*.conf',
   '/etc/tmpfiles.d/hpcha*.conf',
   '/var/cache/hpcha*',

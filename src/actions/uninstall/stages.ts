@@ -2,6 +2,7 @@
 
 import {type Argv, script} from '../../base/core/argv.ts';
 import type {ExecOperation} from '../../base/core/operation.ts';
+import {probeUser} from '../../base/core/probe-user.ts';
 import type {HostName} from '../../base/core/service.ts';
 import type {Snapshot} from '../../base/core/snapshot.ts';
 import {mariadbDefaultsFile} from '../../base/core/written-files.ts';
@@ -11,6 +12,8 @@ import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {exitsZero, idempotentProgram, shellProgram, verifyCommand} from '../command-operations.ts';
 import {hostsFiles} from '../host/deploy-hosts-file.ts';
 import {arbitratorGroup} from '../mariadb/tls.ts';
+import {sshdStep} from '../people/access.ts';
+import {leaveDirectoryStep} from '../people/directory.ts';
 import {type HostStep, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {surveyOf} from '../platform.ts';
 import {slurmControl} from '../slurm/control.ts';
@@ -112,6 +115,8 @@ export function removeInstallation(uninstallation: Uninstallation): PlanFragment
     unmountStep(on, config),
     removePamAdoptStep(on),
     removeSoftwareStep(on),
+    leaveDirectoryStep(on),
+    {on, ...sshdStep([], [], false)},
     ...servicesOn(on, uninstallation).map((service) => ({
       on,
       title: t('stop and disable {service}', {service: service.name}),
@@ -142,15 +147,17 @@ export function purgeData(uninstallation: Uninstallation): PlanFragment {
   const steps = uninstallation.hosts.flatMap((on): readonly HostStep[] => [
     ...deleteBrickSteps(on, uninstallation),
     ...servicesOn(on, uninstallation).flatMap((service) => purgeServiceSteps(on, service)),
-    {
-      on,
-      title: t('delete the account {account}', {account: webAccount}),
-      operation: {
-        kind: 'exec',
-        argv: ['userdel', webAccount],
-        unless: {argv: ['getent', 'passwd', webAccount], expect: {kind: 'exit', codes: [2]}},
-      },
-    },
+    ...[webAccount, probeUser.name].map(
+      (account): HostStep => ({
+        on,
+        title: t('delete the account {account}', {account}),
+        operation: {
+          kind: 'exec',
+          argv: ['userdel', account],
+          unless: {argv: ['getent', 'passwd', account], expect: {kind: 'exit', codes: [2]}},
+        },
+      }),
+    ),
     {
       on,
       title: t("delete the group that can read the arbitrator's key"),

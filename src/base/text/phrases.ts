@@ -29,6 +29,7 @@ import {consolePhrases} from './phrases/console.ts';
 import {doctorPhrases} from './phrases/doctor.ts';
 import {healthPhrases} from './phrases/health.ts';
 import {networksPhrases} from './phrases/networks.ts';
+import {peoplePhrases} from './phrases/people.ts';
 import {powerPhrases} from './phrases/power.ts';
 import {probesPhrases} from './phrases/probes.ts';
 import {revisionsPhrases} from './phrases/revisions.ts';
@@ -67,6 +68,7 @@ const allTexts = () => ({
   ...consolePhrases(),
   ...doctorPhrases(),
   ...healthPhrases(),
+  ...peoplePhrases(),
   ...powerPhrases(),
   ...probesPhrases(),
   ...revisionsPhrases(),

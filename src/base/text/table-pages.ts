@@ -17,6 +17,7 @@ const pages = {
   qos: {title: {en: 'QOS', ko: 'QOS'}},
   fairshare: {title: {en: 'fair share', ko: '공정 배분'}},
   software: {title: {en: 'software', ko: '소프트웨어'}, pauseMs: 60_000},
+  users: {title: {en: 'users', ko: '사용자'}, command: 'user list'},
 } satisfies Readonly<Record<string, TablePage>>;
 
 export type TableTopic = keyof typeof pages;

@@ -21,6 +21,7 @@ const choice = (name: string, en: string, ko: string, choices: readonly string[]
 });
 
 const hosts = text('hosts', 'hosts, such as node[001-008]', '호스트, 예: node[001-008]');
+const userName = text('name', 'user name', '사용자 이름');
 
 type FormOptions = {
   readonly positional?: readonly string[];
@@ -52,6 +53,20 @@ export function terminalForms(secrets: readonly string[]): readonly ActionForm[]
     form('report', 'safe', [text('from', 'first month, such as 2026-01', '시작 월, 예: 2026-01', false)], {
       isReadOnly: true,
     }),
+    form(
+      'user add',
+      'disruptive',
+      [
+        userName,
+        text('sshKey', 'public ssh key, or its file', 'ssh 공개 키 또는 그 파일', false),
+        text('group', 'groups, separated by commas', '그룹(쉼표로 구분)', false),
+        text('account', 'Slurm account', 'Slurm 어카운트', false),
+      ],
+      {positional: ['name']},
+    ),
+    ...['disable', 'enable', 'remove'].map((verb) =>
+      form(`user ${verb}`, 'disruptive', [userName], {positional: ['name']}),
+    ),
     form(
       'node add',
       'disruptive',

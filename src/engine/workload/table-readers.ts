@@ -4,6 +4,7 @@ import type {Table} from '../../base/core/table.ts';
 import type {TableTopic} from '../../base/text/table-pages.ts';
 import {readSoftware} from './read-software.ts';
 import {readPartitionTable, readQosTable, readReservationTable, readShareTable} from './read-tables.ts';
+import {readUsers} from './read-users.ts';
 import {onAnyController, requireAccounting, type SlurmClient, type WorkloadSource} from './slurm-client.ts';
 
 type TableReader = (source: WorkloadSource, signal: AbortSignal) => Promise<Table>;
@@ -27,4 +28,5 @@ export const tableReaders: Readonly<Record<TableTopic, TableReader>> = {
   qos: fromAccounting(readQosTable),
   fairshare: fromAccounting(readShareTable),
   software: readSoftware,
+  users: readUsers,
 };

@@ -5,6 +5,7 @@ import {jobOrders, nodeOrders} from '../../base/core/workload-lists.ts';
 import {tablePages, tableTopics} from '../../base/text/table-pages.ts';
 import type {Bind, CommandOptions} from './options.ts';
 import {addRunFlags} from './run/run-flags.ts';
+import {addUserCommands} from './user-commands.ts';
 
 export function addWorkloadCommands(program: Command, bind: Bind): void {
   bind(
@@ -30,6 +31,7 @@ export function addWorkloadCommands(program: Command, bind: Bind): void {
       .addOption(new Option('--sort <order>').choices(nodeOrders)),
     async (io, options) => (await import('./workload.ts')).runNodes(io, options),
   );
+  addUserCommands(program, bind);
   for (const topic of tableTopics.filter((each) => tablePages[each].command === undefined))
     bind(program.command(topic), async (io, options) => (await import('./workload.ts')).runTable(io, options, topic));
   bind(addRunFlags(program.command('exec <hosts> <command...>').option('--user <name>')), async (io, options, words) =>

@@ -69,6 +69,7 @@ export type SurveyFacts = {
   /** The home directory of each of those users. */
   readonly homes?: Readonly<Record<string, string>>;
   readonly groups?: GroupFacts;
+  readonly people?: PeopleFacts;
   /** The users that `setup` has added to Slurm accounts from this host. */
   readonly slurmAssociations?: readonly Association[];
   /** What the host's slurm.conf has chosen, or null if it has none. */
@@ -108,6 +109,13 @@ export type GrafanaStatus = 'ours' | 'foreign' | 'offered' | 'not-offered' | 'un
 export type AccountIds = {readonly uid: number; readonly gid: number | null};
 
 export type UnixGroup = {readonly name: string; readonly gid: number; readonly members: readonly string[]};
+
+export type PeopleFacts = {
+  /** The accounts that have the name or the UID of a configured person, with their UIDs. */
+  readonly uids: Readonly<Record<string, number>>;
+  /** `setup` has connected the host to a directory. */
+  readonly usesDirectory: boolean;
+};
 
 export type GroupFacts = {
   /** The groups in /etc/group that have members. */

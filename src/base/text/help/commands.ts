@@ -10,6 +10,7 @@ import {historyHelp} from './history.ts';
 import {internalHelp} from './internal.ts';
 import {maintenanceHelp} from './maintenance.ts';
 import {monitoringHelp} from './monitoring.ts';
+import {peopleHelp} from './people.ts';
 import {powerHelp} from './power.ts';
 import {testingHelp} from './testing.ts';
 import {workloadHelp} from './workload.ts';
@@ -60,6 +61,7 @@ export const commandHelp: HelpTable = {
   ...deploymentHelp,
   ...monitoringHelp,
   ...maintenanceHelp,
+  ...peopleHelp,
   ...powerHelp,
   ...workloadHelp,
   ...actionHelp(),
