@@ -22,7 +22,12 @@ export function breadcrumbRow(state: ConsoleState, style: Style, width: number):
 }
 
 function pathSpans(state: ConsoleState, style: Style): Row {
-  const names = state.layers.slice(1).map((layer) => layerName(layer, style));
+  // The questions of one form are layers of their own, but one page to the reader.
+  const isForm = (layer?: Layer): boolean => layer?.kind === 'choose' || layer?.kind === 'field';
+  const names = state.layers
+    .slice(1)
+    .filter((layer, index, all) => !(isForm(layer) && isForm(all[index + 1])))
+    .map((layer) => layerName(layer, style));
   // The overview alone needs no path: the header names the cluster.
   if (names.length === 0) return [];
   const path = [style.text('crumb.overview'), ...names];
