@@ -119,7 +119,12 @@ it("the report's totals equal those of sreport", async () => {
       .filter((row) => row.month === month)
       .map((row) => `${row.account}|${row.user}|${Math.round(row.cpuHours * 3600)}`);
     expect(ours.length).toBeGreaterThan(users.length);
-    expect(ours.sort()).toEqual(sreport.split('\n').sort());
+    expect(ours.sort()).toEqual(
+      sreport
+        .split('\n')
+        .filter((row) => !row.includes('|hpcha-probe|'))
+        .sort(),
+    );
   }
 });
 

@@ -37,6 +37,44 @@ function controllers({accounting = sacct, down = []}: {accounting?: unknown; dow
 const december = {from: '2026-12', to: '2026-12'};
 const read = (options = {}) => readReport(controllers(options), december, new AbortController().signal);
 
+describe('the usage alone', () => {
+  const job = (id: number, owner: string, tres: string) =>
+    `${id}|${owner}|${tres}|${start}|${start}|${start + 7200}|00:00:00|00:00:00|180\n`;
+  const jobs = [
+    job(1, 'physics|kim', 'cpu=4,gres/gpu=1,license/lsdyna=3,license/constructor=1'),
+    job(2, 'physics|lee', 'cpu=2'),
+    job(3, 'physics|lee', 'cpu=50'),
+    job(4, 'hpcha-probe|hpcha-probe', 'cpu=50'),
+  ].join('');
+  const prices = {currency: 'USD', cpu_hour: 0.5, gpu_hour: 10, license_hour: {lsdyna: 100}};
+
+  it('has the cost of CPUs, GPUs and licences per account and user, without the user checks', async () => {
+    const {source, calls} = fakeControllers((_, line) => {
+      if (line.startsWith('date -d')) return String(Date.parse(`${line.split(' ')[2]}+09:00`) / 1000);
+      if (line.startsWith('date')) return '2027-01-15T10:00:00 +0900\n';
+      return line.includes('--user=lee --name=hpcha-probe') ? '3\n' : line.startsWith('sacct') ? jobs : '';
+    });
+    const config = {...source.config, slurm: {...source.config.slurm, prices}, health: {user: 'lee'}};
+    const options = {...december, isUsageOnly: true};
+    const report = await readReport({...source, config, state}, options, new AbortController().signal);
+    expect(report).toMatchObject({
+      problems: [],
+      usage: {
+        accounts: [{name: 'physics', cost: 626, licenseHours: {lsdyna: 6}}],
+        users: [
+          {name: 'kim', cost: 624},
+          {name: 'lee', cost: 2},
+        ],
+      },
+    });
+    const csv = reportCsv(documentOf(report, 'en'));
+    expect(csv).toContain('"GPU hours","constructor hours","lsdyna hours","cost (USD)"');
+    expect(csv).toContain('"lee",1,4,0,0,0,2,');
+    expect(csv).not.toMatch(/Availability|Incidents|Drills/);
+    expect(calls.filter(({line}) => !/^(date|sacct|squeue)/.test(line))).toEqual([]);
+  });
+});
+
 describe('a report', () => {
   it('has the usage, and each incident once although three controllers recorded it', async () => {
     const report = await read();

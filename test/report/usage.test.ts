@@ -22,7 +22,7 @@ describe('usage', () => {
     const job = line(1, 2, 4, '00:00:00|02:00:00|480');
     expect(figures(0, 10, job, job.replace('1|', '1.batch|'))).toEqual({
       ...{jobs: 1, cpuHours: 8, gpuHours: 4, meanWaitMinutes: 60, longestWaitMinutes: 60},
-      ...{cpuEfficiencyPercent: 25, timeLimitUsedPercent: 25},
+      ...{cpuEfficiencyPercent: 25, timeLimitUsedPercent: 25, licenseHours: {}, cost: null},
     });
   });
 

@@ -16,6 +16,7 @@ const pages = {
   reservations: {title: {en: 'reservations', ko: '예약'}},
   qos: {title: {en: 'QOS', ko: 'QOS'}},
   fairshare: {title: {en: 'fair share', ko: '공정 배분'}},
+  licenses: {title: {en: 'licences', ko: '라이선스'}},
   software: {title: {en: 'software', ko: '소프트웨어'}, pauseMs: 60_000},
   users: {title: {en: 'users', ko: '사용자'}, command: 'user list'},
 } satisfies Readonly<Record<string, TablePage>>;

@@ -3,6 +3,7 @@
 import {sameKey} from '../../base/core/slurm-conf.ts';
 import {isUnusableInSlurm} from '../../base/core/unusable-values.ts';
 import {t} from '../../base/text/phrases.ts';
+import {checkLicenses} from './check-licenses.ts';
 import {checkPartitionNodes} from './check-partition-nodes.ts';
 import {controllersWith, slurmNodes} from './hosts.ts';
 import type {Locations, Report} from './message.ts';
@@ -75,6 +76,7 @@ export function checkSlurm(config: ClusterConfig, locations: Locations, report: 
   });
   checkPartitionNodes(config, report);
   checkPamAdopt(config, report);
+  checkLicenses(config, report);
   if (config.slurm.partitions.filter((partition) => partition.default).length > 1) {
     report(
       'error',

@@ -1,6 +1,7 @@
 // The `slurm` section.
 
 import * as z from 'zod';
+import {licenseKeys} from './license-schema.ts';
 import {siteSlurmKeys} from './site-schema.ts';
 import {isSlurmOption} from './slurm-options.ts';
 import {slurmTime} from './spellings.ts';
@@ -108,6 +109,7 @@ export const slurmSchema = z.strictObject({
     ),
   options: slurmOptions,
   ...siteSlurmKeys,
+  ...licenseKeys,
   partitions: z
     .array(partitionSchema)
     .min(1)

@@ -9,7 +9,7 @@ import {incidentText} from '../../base/text/incidents.ts';
 import {reportText} from '../../base/text/report.ts';
 import {findingText} from '../findings/catalogue.ts';
 import type {Report, Usage} from './report.ts';
-import type {Cell, ReportDocument, Section} from './tables.ts';
+import type {Cell, Column, ReportDocument, Section} from './tables.ts';
 import type {NamedFigures, UsageFigures} from './usage.ts';
 
 export function documentOf(report: Report, language: Language): ReportDocument {
@@ -31,23 +31,40 @@ export function documentOf(report: Report, language: Language): ReportDocument {
   };
 }
 
-const figureNames = [
-  'jobs',
-  'cpuHours',
-  'gpuHours',
-  'meanWaitMinutes',
-  'longestWaitMinutes',
-  'cpuEfficiencyPercent',
-  'timeLimitUsedPercent',
-] as const;
+type FigureColumn = Column & {read(figures: UsageFigures): Cell};
 
-function usageSections({total, months, accounts, users, details}: Usage, language: Language): readonly Section[] {
-  const figureColumns = figureNames.map((name) => ({
+/** The hours of each licence that was used, and the cost if there are prices, follow the hours of the GPUs. */
+function figureColumnsOf({total, currency}: Usage, language: Language): readonly FigureColumn[] {
+  const plain = (name: Exclude<keyof UsageFigures, 'licenseHours' | 'cost'>): FigureColumn => ({
     title: reportText(language, name),
     decimals: name === 'jobs' || name.endsWith('Percent') ? 0 : 1,
     isCharted: (name === 'cpuHours' || name === 'gpuHours') && total[name] > 0,
-  }));
-  const cells = (figures: UsageFigures): readonly Cell[] => figureNames.map((name) => figures[name]);
+    read: (figures) => figures[name],
+  });
+  const license = (name: string): FigureColumn => ({
+    title: reportText(language, 'licenseHours', {name}),
+    decimals: 1,
+    read: ({licenseHours}) => (Object.hasOwn(licenseHours, name) ? (licenseHours[name] ?? 0) : 0),
+  });
+  const cost: FigureColumn = {
+    title: currency === null ? reportText(language, 'cost') : reportText(language, 'costIn', {currency}),
+    decimals: 2,
+    isCharted: (total.cost ?? 0) > 0,
+    read: (figures) => figures.cost,
+  };
+  return [
+    ...(['jobs', 'cpuHours', 'gpuHours'] as const).map(plain),
+    ...Object.keys(total.licenseHours).sort().map(license),
+    ...(total.cost === null ? [] : [cost]),
+    ...(['meanWaitMinutes', 'longestWaitMinutes', 'cpuEfficiencyPercent', 'timeLimitUsedPercent'] as const).map(plain),
+  ];
+}
+
+function usageSections(usage: Usage, language: Language): readonly Section[] {
+  const {total, months, accounts, users, details} = usage;
+  const columns = figureColumnsOf(usage, language);
+  const figureColumns = columns.map(({read: _, ...column}): Column => column);
+  const cells = (figures: UsageFigures): readonly Cell[] => columns.map(({read}) => read(figures));
   const orNone = (name: string): string => name || reportText(language, 'noAccount');
   const section = (key: 'month' | 'account' | 'user', groups: readonly NamedFigures[]): Section => ({
     title: reportText(language, `${key}s`),

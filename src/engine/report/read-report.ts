@@ -23,18 +23,27 @@ import {type KnownJobs, RunawayJobs} from './runaway-jobs.ts';
 /** `state` is the directory with this host's replica of the audit log. */
 export type ReportSource = WorkloadSource & {readonly state: string};
 
+export type ReportOptions = PeriodOptions & UsageOptions & {readonly isUsageOnly?: boolean};
+
 const monthTimeoutMs = 15 * 60_000;
 
 /** Rejects if no controller responds. Any other failure leaves out one part of the report. */
-export async function readReport(
-  source: ReportSource,
-  options: PeriodOptions & UsageOptions,
-  signal: AbortSignal,
-): Promise<Report> {
+export async function readReport(source: ReportSource, options: ReportOptions, signal: AbortSignal): Promise<Report> {
   checkPeriod(options);
   const {months, zoneOffsetMinutes} = await onAnyController(source, signal, (slurm) => readCalendar(slurm, options));
   const [first, last] = [months[0], months.at(-1)];
   const isInPeriod = (at: Instant): boolean => at >= (first?.from ?? 0) * 1000 && at < (last?.until ?? 0) * 1000;
+  const heading = {
+    cluster: source.config.cluster.name,
+    from: first?.start ?? '',
+    to: last?.end ?? '',
+    zoneOffsetMinutes,
+    selection: [options.account, options.user].filter((name) => name !== undefined).join(' / '),
+  };
+  if (options.isUsageOnly === true) {
+    const usage = await usageOrProblem(source, months, options, signal);
+    return {...heading, ...usage, availability: null, incidents: null, verifications: null, drills: null};
+  }
   const [usage, {histories, problems}, drills] = await Promise.all([
     usageOrProblem(source, months, options, signal),
     readHistories(source.config, source.transport, signal),
@@ -44,11 +53,7 @@ export async function readReport(
   const ifRecorded = <T>(value: T): T | null => (hasHistory ? value : null);
   const verifications = distinctVerifications(histories.flatMap((history) => history.verifications));
   return {
-    cluster: source.config.cluster.name,
-    from: first?.start ?? '',
-    to: last?.end ?? '',
-    zoneOffsetMinutes,
-    selection: [options.account, options.user].filter((name) => name !== undefined).join(' / '),
+    ...heading,
     usage: usage.usage,
     availability: ifRecorded(
       months.map(({name, from, until}) => ({
@@ -95,12 +100,18 @@ async function usageOrProblem(
   signal: AbortSignal,
 ): Promise<{readonly usage: Usage | null; readonly problems: readonly Text[]}> {
   const missing = (why: Text) => ({usage: null, problems: [t('the usage is missing: {why}', {why})]});
-  if (!source.config.slurm.accounting) return missing(t('this needs the accounting, but slurm.accounting is off'));
+  const {slurm: slurmKeys, health} = source.config;
+  if (!slurmKeys.accounting) return missing(t('this needs the accounting, but slurm.accounting is off'));
   try {
     return await onAnyController(source, signal, async (slurm) => {
       const runaways = new RunawayJobs(await readKnownJobs(slurm));
       const sacct: RunSacct = (args, onChunk) => stdoutOf(slurm, 'sacct', args, {timeoutMs: monthTimeoutMs, onChunk});
-      const usage = await readUsage(sacct, months, {...options, runaways});
+      const usage = await readUsage(sacct, months, {
+        ...options,
+        runaways,
+        prices: slurmKeys.prices,
+        checkingUser: health?.user,
+      });
       return {usage, problems: runaways.problems()};
     });
   } catch (thrown) {

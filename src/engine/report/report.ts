@@ -8,6 +8,7 @@ import type {Availability} from '../incidents/merge-history.ts';
 import type {NamedFigures, UsageFigures} from './usage.ts';
 
 export type Usage = {
+  readonly currency: string | null;
   readonly total: UsageFigures;
   readonly months: readonly NamedFigures[];
   readonly accounts: readonly NamedFigures[];
@@ -27,7 +28,7 @@ export type DrillResult = {
   readonly passed: boolean;
 };
 
-/** A part that could not be read is null, and `problems` says why. */
+/** A part is null if it was not requested, or if it could not be read. `problems` then says why. */
 export type Report = {
   readonly cluster: string;
   /** In the controllers' local time. `to` is not part of the period. */

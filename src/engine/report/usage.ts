@@ -1,6 +1,8 @@
 // Sums the lines of sacct by month, account and user. It keeps only the sums, so its memory does not grow with the jobs.
 
-import {cpuSecondsOf, secondsOf, tresValue} from '../../base/core/slurm/values.ts';
+import {probeUser} from '../../base/core/probe-user.ts';
+import {bytesOf, cpuSecondsOf, secondsOf, tresValue} from '../../base/core/slurm/values.ts';
+import type {ClusterConfig} from '../config/schema.ts';
 import {unreadableOutput} from '../workload/slurm-client.ts';
 
 /** None of these can contain the delimiter. A job's name could. */
@@ -28,18 +30,33 @@ const zeroSums = () => ({
 });
 
 export type UsageSums = ReturnType<typeof zeroSums>;
-export type UsageRow = {readonly month: string; readonly account: string; readonly user: string} & UsageSums;
+export type UsageRow = UsageSums & {
+  readonly month: string;
+  readonly account: string;
+  readonly user: string;
+  /** By licence name. */
+  readonly licenseSeconds: Map<string, number>;
+};
+
+export type Prices = ClusterConfig['slurm']['prices'];
 
 /** Collects one month, with one row for each pair of account and user. */
 export class MonthUsage {
   readonly #month: Month;
   readonly #isRunaway: (id: string) => boolean;
+  readonly #probeJobs: ReadonlySet<string>;
   readonly #rows = new Map<string, UsageRow>();
 
-  /** `isRunaway` is asked about each job that has started and has no end. */
-  constructor(month: Month, isRunaway: (id: string) => boolean = () => false) {
+  /** `isRunaway` is asked about each job that has started and has no end. The user checks are not counted: their
+   * own user's jobs, and `probeJobs`. */
+  constructor(
+    month: Month,
+    isRunaway: (id: string) => boolean = () => false,
+    probeJobs: ReadonlySet<string> = new Set(),
+  ) {
     this.#month = month;
     this.#isRunaway = isRunaway;
+    this.#probeJobs = probeJobs;
   }
 
   rows(): readonly UsageRow[] {
@@ -54,6 +71,7 @@ export class MonthUsage {
     if (fields.length !== usageColumns.length) throw unreadableOutput('sacct');
     const [id = '', account = '', user = '', tres = '', eligible, started, ended, suspended = '', cpuTime = '', limit] =
       fields;
+    if (user === probeUser.name || this.#probeJobs.has(id)) return;
     const {from, until} = this.#month;
     const start = Number(started);
     const cpus = Number(tresValue(tres, 'cpu'));
@@ -70,6 +88,9 @@ export class MonthUsage {
     const seconds = (Math.min(end, until) - Math.max(start, from)) * (1 - pausedShare);
     row.cpuSeconds += cpus * seconds;
     row.gpuSeconds += Number(tresValue(tres, 'gres/gpu')) * seconds;
+    if (tres.includes('license/'))
+      for (const [, name = '', seats] of tres.matchAll(/(?:^|,)license\/([^=,]+)=(\d+[KMG]?)/g))
+        row.licenseSeconds.set(name, (row.licenseSeconds.get(name) ?? 0) + (bytesOf(seats ?? '') ?? 0) * seconds);
     if (start >= from) {
       const waitSeconds = Math.max(0, start - (Number(eligible) || start));
       row.jobs += 1;
@@ -90,7 +111,7 @@ export class MonthUsage {
     const key = `${account}|${user}`;
     const known = this.#rows.get(key);
     if (known !== undefined) return known;
-    const row = {month: this.#month.name, account, user, ...zeroSums()};
+    const row = {month: this.#month.name, account, user, ...zeroSums(), licenseSeconds: new Map()};
     this.#rows.set(key, row);
     return row;
   }
@@ -101,20 +122,35 @@ export type UsageFigures = {
   readonly jobs: number;
   readonly cpuHours: number;
   readonly gpuHours: number;
+  /** By licence name. */
+  readonly licenseHours: Readonly<Record<string, number>>;
+  /** Null without prices. */
+  readonly cost: number | null;
   readonly meanWaitMinutes: number | null;
   readonly longestWaitMinutes: number | null;
   readonly cpuEfficiencyPercent: number | null;
   readonly timeLimitUsedPercent: number | null;
 };
 
-export function figuresOf(rows: readonly UsageSums[]): UsageFigures {
+export function figuresOf(rows: readonly UsageRow[], prices?: Prices): UsageFigures {
   const sum = (key: keyof UsageSums): number => rows.reduce((total, row) => total + row[key], 0);
   const ratio = (part: number, whole: number): number | null => (whole === 0 ? null : part / whole);
   const jobs = sum('jobs');
+  const [cpuHours, gpuHours] = [sum('cpuSeconds') / 3600, sum('gpuSeconds') / 3600];
+  const licenseHours = new Map<string, number>();
+  for (const [name, seconds] of rows.flatMap((row) => [...row.licenseSeconds]))
+    licenseHours.set(name, (licenseHours.get(name) ?? 0) + seconds / 3600);
+  const {cpu_hour = 0, gpu_hour = 0, license_hour = {}} = prices ?? {};
+  const cost = Object.entries(license_hour).reduce(
+    (total, [name, price]) => total + price * (licenseHours.get(name) ?? 0),
+    cpu_hour * cpuHours + gpu_hour * gpuHours,
+  );
   return {
     jobs,
-    cpuHours: sum('cpuSeconds') / 3600,
-    gpuHours: sum('gpuSeconds') / 3600,
+    cpuHours,
+    gpuHours,
+    licenseHours: Object.fromEntries(licenseHours),
+    cost: prices === undefined ? null : cost,
     meanWaitMinutes: ratio(sum('waitSeconds') / 60, jobs),
     longestWaitMinutes: jobs === 0 ? null : rows.reduce((most, row) => Math.max(most, row.longestWaitSeconds), 0) / 60,
     cpuEfficiencyPercent: ratio(100 * sum('usedCpuSeconds'), sum('measuredCpuSeconds')),
@@ -125,8 +161,12 @@ export function figuresOf(rows: readonly UsageSums[]): UsageFigures {
 export type NamedFigures = {readonly name: string} & UsageFigures;
 
 /** The largest consumer of CPU time comes first. */
-export function figuresBy(rows: readonly UsageRow[], key: 'account' | 'user'): readonly NamedFigures[] {
+export function figuresBy(
+  rows: readonly UsageRow[],
+  key: 'account' | 'user',
+  prices?: Prices,
+): readonly NamedFigures[] {
   return [...Map.groupBy(rows, (row) => row[key])]
-    .map(([name, own]) => ({name, ...figuresOf(own)}))
+    .map(([name, own]) => ({name, ...figuresOf(own, prices)}))
     .sort((a, b) => b.cpuHours - a.cpuHours || a.name.localeCompare(b.name));
 }

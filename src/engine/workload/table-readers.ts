@@ -2,6 +2,7 @@
 
 import type {Table} from '../../base/core/table.ts';
 import type {TableTopic} from '../../base/text/table-pages.ts';
+import {readLicenseTable} from './read-license-table.ts';
 import {readSoftware} from './read-software.ts';
 import {readPartitionTable, readQosTable, readReservationTable, readShareTable} from './read-tables.ts';
 import {readUsers} from './read-users.ts';
@@ -27,6 +28,7 @@ export const tableReaders: Readonly<Record<TableTopic, TableReader>> = {
   reservations: fromSlurm(readReservationTable),
   qos: fromAccounting(readQosTable),
   fairshare: fromAccounting(readShareTable),
+  licenses: fromSlurm(readLicenseTable),
   software: readSoftware,
   users: readUsers,
 };

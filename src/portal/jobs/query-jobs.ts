@@ -1,6 +1,7 @@
 // Queries Slurm for jobs as the current process user, and merges the results of slurmctld and the accounting.
 
 import type {Job} from '../../base/core/job.ts';
+import {probeUser} from '../../base/core/probe-user.ts';
 import {readEndedJobs, readSubmitLine} from '../../base/core/slurm/accounting.ts';
 import {arrayIdOf, summarizeArray} from '../../base/core/slurm/arrays.ts';
 import {isFailure} from '../../base/core/slurm/failure-cause.ts';
@@ -26,7 +27,8 @@ async function queryEndedDays(run: SlurmRun, {user, partition, days: wanted}: Jo
   let days = wanted;
   for (;;) {
     try {
-      return {jobs: await readEndedJobs(runnerOf(run), {user, partition, days}), days};
+      const jobs = await readEndedJobs(runnerOf(run), {user, partition, days});
+      return {jobs: jobs.filter((job) => job.user !== probeUser.name || user === probeUser.name), days};
     } catch (thrown) {
       if (days === 1 || !(thrown instanceof WebRefusal) || thrown.refusal !== 'slurm-unreadable') throw thrown;
       days = Math.ceil(days / 4);

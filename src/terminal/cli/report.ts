@@ -11,9 +11,7 @@ import {incidentJson} from '../../engine/incidents/report.ts';
 import {reportCsv} from '../../engine/report/csv.ts';
 import {documentOf} from '../../engine/report/document.ts';
 import {reportHtml} from '../../engine/report/html.ts';
-import type {PeriodOptions} from '../../engine/report/period.ts';
-import {readReport} from '../../engine/report/read-report.ts';
-import type {UsageOptions} from '../../engine/report/read-usage.ts';
+import {type ReportOptions, readReport} from '../../engine/report/read-report.ts';
 import type {Report} from '../../engine/report/report.ts';
 import {formatCell, type ReportDocument, type Section} from '../../engine/report/tables.ts';
 import {stateDirectory} from '../../engine/runner/record/run-directory.ts';
@@ -49,11 +47,12 @@ export async function runReport(io: CliIo, options: CommandOptions): Promise<num
   if (path !== undefined) await checkWritable(resolve(io.cwd, path)).catch(cannotWrite);
   const language = languageOf(options, io.env);
   const showProgress = progressLineOn(io);
-  const wanted: PeriodOptions & UsageOptions = {
+  const wanted: ReportOptions = {
     from: given('from'),
     to: given('to'),
     user: given('user'),
     account: given('account'),
+    isUsageOnly: options['usage'] === true,
     onMonth: (progress) => showProgress(t('reading the jobs of {month} ({number} of {count})', progress)[language]),
   };
   const report = await withSession(io, options, ({loaded: {config}, transport}) =>

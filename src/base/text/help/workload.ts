@@ -8,7 +8,16 @@ const listInputs = {
     en: 'only lines that contain every word; !word excludes a word',
     ko: '모든 단어가 들어 있는 줄만. !단어는 제외',
   },
+  '--use': {
+    en: 'also measure the current use of CPUs, memory and GPUs on the nodes',
+    ko: '노드에서 현재 CPU·메모리·GPU 사용률도 측정',
+  },
   '--sort': {en: 'sort order', ko: '정렬 순서'},
+};
+
+const useExitCodes = {
+  en: '0 complete, 1 the use on a node could not be measured',
+  ko: '0 완전함, 1 사용률을 측정하지 못한 노드 있음',
 };
 
 export const workloadHelp: HelpTable = {
@@ -31,7 +40,14 @@ export const workloadHelp: HelpTable = {
       },
       ...listInputs,
     },
-    examples: ['jobs --user kim', 'jobs --finished 7 --state failed', 'jobs 123_4', 'jobs 123_4 --print stdout'],
+    exitCodes: useExitCodes,
+    examples: [
+      'jobs --user kim',
+      'jobs --sort waste',
+      'jobs --finished 7 --state failed',
+      'jobs 123_4',
+      'jobs 123_4 --print stdout',
+    ],
   },
   nodes: {
     summary: {en: 'list the Slurm nodes and their use', ko: 'Slurm 노드와 사용량 표시'},
@@ -39,7 +55,8 @@ export const workloadHelp: HelpTable = {
       '--state': {en: 'only these states, such as drained,down', ko: '이 상태만. 예: drained,down'},
       ...listInputs,
     },
-    examples: ['nodes', 'nodes --state drained,down'],
+    exitCodes: useExitCodes,
+    examples: ['nodes', 'nodes --use', 'nodes --state drained,down'],
   },
   partitions: {summary: {en: 'list the Slurm partitions', ko: 'Slurm 파티션 표시'}, examples: ['partitions']},
   software: {
@@ -56,11 +73,19 @@ export const workloadHelp: HelpTable = {
     summary: {en: 'show the fair share of accounts and users', ko: '어카운트와 사용자의 공정 배분 표시'},
     examples: ['fairshare'],
   },
+  licenses: {
+    summary: {en: 'list the licences, who holds them and who waits', ko: '라이선스와 사용 중·대기 중인 사용자 표시'},
+    exitCodes: {
+      en: '0 complete, 1 the command that counts the seats outside Slurm has failed',
+      ko: '0 완전함, 1 Slurm 밖의 사용 수를 세는 명령이 실패함',
+    },
+    examples: ['licenses'],
+  },
   report: {
     summary: {en: 'report usage, availability and incidents', ko: '사용량, 가용성, 장애 보고서 작성'},
     description: {
-      en: 'Report CPU and GPU hours, waiting time and efficiency by month, account and user, with the availability, incidents, drills and backup verifications of the same period. Dates are in the time zone of the controllers.',
-      ko: '월·어카운트·사용자별 CPU와 GPU 시간, 대기 시간, 효율과 함께 같은 기간의 가용성, 장애, 훈련, 백업 검증 결과를 보고합니다. 날짜는 컨트롤러의 시간대를 따릅니다.',
+      en: 'Report CPU, GPU and licence hours, cost, waiting time and efficiency by month, account and user, with the availability, incidents, drills and backup verifications of the same period. Dates are in the time zone of the controllers.',
+      ko: '월·어카운트·사용자별 CPU·GPU·라이선스 시간, 비용, 대기 시간, 효율과 함께 같은 기간의 가용성, 장애, 훈련, 백업 검증 결과를 보고합니다. 날짜는 컨트롤러의 시간대를 따릅니다.',
     },
     inputs: {
       '--from': {
@@ -76,6 +101,7 @@ export const workloadHelp: HelpTable = {
         en: 'only the usage of these accounts, separated by commas',
         ko: '이 어카운트의 사용량만(쉼표로 구분)',
       },
+      '--usage': {en: 'only the usage and its cost', ko: '사용량과 비용만'},
       '--format': {
         en: 'format; default: from the ending of --output, or else text',
         ko: '형식. 기본값은 --output의 확장자를 따르며 그 외에는 text',
@@ -85,6 +111,7 @@ export const workloadHelp: HelpTable = {
     exitCodes: {en: '0 complete, 3 a part could not be read', ko: '0 완전함, 3 일부를 읽지 못함'},
     examples: [
       'report',
+      'report --usage --from 2026-01 --to 2026-01',
       'report --from 2026-01 --to 2026-06 --output usage.csv',
       'report --lang ko --output report.html',
     ],

@@ -61,4 +61,34 @@ export const workloadPhrases = definePhrases(() => ({
   'give either --format or --json': '--format과 --json 중 하나만 지정하십시오',
   'reading the jobs of {month} ({number} of {count})': '{month}의 작업을 읽는 중 ({number}/{count})',
   'cannot write {path}: {why}': '{path}에 쓸 수 없습니다: {why}',
+  '--use and --sort waste apply only to running jobs': '--use와 --sort waste는 실행 중인 작업에만 쓸 수 있습니다',
+  'the use on {nodes} was not measured: {why}': '{nodes}의 사용률을 측정하지 못했습니다: {why}',
+  'the console measures at most {count} nodes; the commands have the option --use':
+    '콘솔은 노드를 최대 {count}대까지 측정합니다. 명령에서 --use 옵션을 사용하십시오',
+  licence: '라이선스',
+  seats: '전체',
+  'used by jobs': '작업 사용',
+  'outside Slurm': 'Slurm 밖',
+  'free seats': '여유',
+  'held by': '사용 중',
+  'waiting for it': '대기 중',
+  'the seats of {name} outside Slurm are not current ({host}): {why}':
+    'Slurm 밖의 {name} 사용 수가 최신이 아닙니다({host}): {why}',
+  'Licenses is also set under slurm.options or slurm.lines':
+    'Licenses가 slurm.options나 slurm.lines에도 설정되어 있습니다',
+  'move those licences to slurm.licenses': '그 라이선스를 slurm.licenses로 옮기십시오',
+  'the accounting does not record the licence {name}': '어카운팅이 {name} 라이선스를 기록하지 않습니다',
+  'add it to slurm.licenses, and write its name in lower case': 'slurm.licenses에 추가하고 이름을 소문자로 적으십시오',
+  'Slurm: job mail and licences': 'Slurm: 작업 메일과 라이선스',
+  'install the job mail service': '작업 메일 서비스 설치',
+  'install the count of licence seats outside Slurm': 'Slurm 밖의 라이선스 사용 수 집계 설치',
+  'remove {unit} if it is installed': '{unit}이(가) 설치되어 있으면 제거',
+  '{count} events of Slurm jobs': 'Slurm 작업 이벤트 {count}건',
+  '{count} more events are not listed. sacct shows all jobs.':
+    '이벤트 {count}건은 생략했습니다. 모든 작업은 sacct로 볼 수 있습니다.',
+  'The user {user} requested this mail on the cluster {cluster}.':
+    '{cluster} 클러스터의 {user} 사용자가 요청한 메일입니다.',
+  'CPU efficiency: {percent}% ({used} of {requested})': 'CPU 효율: {percent}% ({requested} 중 {used})',
+  'Memory efficiency: {percent}% ({used} of {requested})': '메모리 효율: {percent}% ({requested} 중 {used})',
+  'Memory efficiency: not measured': '메모리 효율: 측정값 없음',
 }));
