@@ -50,6 +50,22 @@ describe.each(variants)('at $columns x $rows in $language, in $mode mode', (opti
     expect(screen).toMatch(/7_1 +kim .*FAILED .*30:00 .*학습 run +node\[0003-0004\]/);
   });
 
+  it('the queue shows the use of running jobs, keeps the reason of pending ones, and sorts by waste', () => {
+    const use = (cpuPercent: number) => ({
+      cpuPercent,
+      memoryPercent: 12,
+      gpuPercent: 3,
+      wastePercent: 100 - cpuPercent,
+    });
+    const jobs = [
+      buildJob('13', 'PENDING', {reason: 'Odd'}),
+      {...buildJob('12', 'RUNNING'), use: use(97)},
+      {...buildJob('11', 'RUNNING'), use: use(4)},
+    ];
+    const screen = drawn(open().send('J', jobsRead(jobs), 's', 's', 's', 's', 's'));
+    expect(screen).toMatch(/ 11 +lee .* 4%? .* 12%? .* 3\b.*\n +12 +lee .* 97\b.*\n +13 +lee .*Odd/);
+  });
+
   it('the finished jobs are a tab of their own', () => {
     expect(drawn(open().send('J', jobsRead(), 'tab', jobsRead([buildJob('3', 'TIMEOUT')], 1)))).toMatch(
       /3 +lee .*TIMEOUT/,

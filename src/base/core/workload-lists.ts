@@ -2,7 +2,7 @@
 
 import type {Job} from './job.ts';
 import {expandHostlist} from './slurm-hostlist.ts';
-import {conditionOf, nodeConditions, type SlurmNode} from './workload.ts';
+import {conditionOf, type ListedJob, nodeConditions, type SlurmNode} from './workload.ts';
 
 type Fields<Item> = Readonly<Record<string, (item: Item) => readonly (string | null)[]>>;
 
@@ -47,22 +47,23 @@ function filterItems<Item>(
     }, items);
 }
 
-export const jobOrders = ['newest', 'state', 'user', 'elapsed', 'cpus'] as const;
+export const jobOrders = ['newest', 'state', 'user', 'elapsed', 'cpus', 'waste'] as const;
 export type JobOrder = (typeof jobOrders)[number];
 
 const phaseRank = {running: 0, waiting: 1, ended: 2} as const;
 const compareText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
-const jobComparators: Readonly<Record<JobOrder, (a: Job, b: Job) => number>> = {
+const jobComparators: Readonly<Record<JobOrder, (a: ListedJob, b: ListedJob) => number>> = {
   newest: () => 0,
   state: (a, b) => phaseRank[a.phase] - phaseRank[b.phase] || compareText(a.state, b.state),
   user: (a, b) => compareText(a.user, b.user),
   elapsed: (a, b) => (b.elapsedSeconds ?? 0) - (a.elapsedSeconds ?? 0),
   cpus: (a, b) => (b.cpus ?? 0) - (a.cpus ?? 0),
+  waste: (a, b) => (b.use?.wastePercent ?? -1) - (a.use?.wastePercent ?? -1),
 };
 
 /** `jobs` must be in the order `newest`, which also breaks ties in the other orders. */
-export function listJobs(jobs: readonly Job[], filter: string, order: JobOrder): readonly Job[] {
+export function listJobs(jobs: readonly ListedJob[], filter: string, order: JobOrder): readonly ListedJob[] {
   const textOf = ({id, user, account, partition, state, name, nodeList, reason}: Job): string =>
     [id, user, account, partition, state, name, nodeList, reason].join(' ');
   return filterItems(jobs, filter, jobFields, textOf).toSorted(jobComparators[order]);

@@ -6,22 +6,46 @@ import type {Text} from './message.ts';
 import type {HostName} from './service.ts';
 import type {Table} from './table.ts';
 
+/** Also measures the use on the nodes. In the `background`, the result has the last measurements, if there are any. */
+export type UseMode = 'now' | 'background';
+
 export type WorkloadQuery =
   /** Without `days`, the jobs that slurmctld knows. With it, the jobs that finished in that many days. */
-  | {readonly kind: 'jobs'; readonly days: number | null; readonly user?: string}
+  | {readonly kind: 'jobs'; readonly days: number | null; readonly user?: string; readonly use?: UseMode}
   | {readonly kind: 'job'; readonly id: string}
-  | {readonly kind: 'nodes'}
+  | {readonly kind: 'nodes'; readonly use?: UseMode}
   /** The topics are in src/base/text/table-pages.ts. */
   | {readonly kind: 'table'; readonly topic: string};
 
 /** The result of a query. */
 export type WorkloadData<Query extends WorkloadQuery = WorkloadQuery> = Extract<AnyData, {kind: Query['kind']}>;
 
+/** `problem` says why some use was not measured. */
 type AnyData =
-  | {readonly kind: 'jobs'; readonly jobs: readonly Job[]}
+  | {readonly kind: 'jobs'; readonly jobs: readonly ListedJob[]; readonly problem?: Text}
   | {readonly kind: 'job'; readonly detail: JobDetail}
-  | {readonly kind: 'nodes'; readonly nodes: readonly SlurmNode[]}
+  | {readonly kind: 'nodes'; readonly nodes: readonly SlurmNode[]; readonly problem?: Text}
   | {readonly kind: 'table'; readonly table: Table};
+
+/** Why the result may be incomplete. */
+export function problemsOf(data: WorkloadData): readonly Text[] {
+  if (data.kind === 'table') return data.table.problems ?? [];
+  return data.kind === 'job' || data.problem === undefined ? [] : [data.problem];
+}
+
+/** What is in use now. The percentages are of a job's request, or of what a node has. Null is not measured. */
+export type Use = {
+  readonly cpus: number;
+  readonly memoryBytes: number;
+  readonly cpuPercent: number | null;
+  readonly memoryPercent: number | null;
+  readonly gpuPercent: number | null;
+};
+
+/** `wastePercent` is the share of the cluster that the job holds and leaves unused: the mean of CPUs, memory and GPUs. */
+export type JobUse = Use & {readonly wastePercent: number};
+
+export type ListedJob = Job & {readonly use?: JobUse | null};
 
 export type Share = {readonly used: number; readonly total: number};
 
@@ -35,6 +59,7 @@ export type SlurmNode = {
   readonly memoryMiB: Share;
   readonly gpus: Share;
   readonly load: number | null;
+  readonly use?: Use | null;
   readonly reason: string | null;
   /** The health check for which the node was drained. */
   readonly failedCheck: string | null;

@@ -4,7 +4,7 @@ import type {Job} from '../core/job.ts';
 import type {Language} from '../core/message.ts';
 import {formatBytes, formatMoment, formatSlurmTime} from '../core/quantity.ts';
 import type {Instant} from '../core/reading.ts';
-import type {Share, SlurmNode} from '../core/workload.ts';
+import type {ListedJob, Share, SlurmNode, Use} from '../core/workload.ts';
 import {type UiTextId, uiText} from './console.ts';
 import {waitingReason} from './job-reasons.ts';
 
@@ -15,6 +15,8 @@ export type ListColumn<Item> = {
   readonly align?: 'right';
   /** The console shows the column from this width of the screen on. */
   readonly fromWidth?: number;
+  /** The column is left out if this is false for every item. */
+  hasValue?(item: Item): boolean;
   /** The console truncates longer values. */
   readonly maxWidth?: number;
   text(item: Item, locale: Locale): string;
@@ -36,7 +38,55 @@ export function whereText({reason, nodeList, exitCode, signal}: Job, {language}:
   return [...(nodeList === null ? [] : [nodeList]), ...failed, ...killed].join(', ');
 }
 
-export const jobColumns: readonly ListColumn<Job>[] = [
+/** A narrower screen has no room for the columns of the use, and shows it in the last column. */
+const useFromWidth = 100;
+
+const useFigures = [
+  ['column.cpu-use', 'cpuPercent'],
+  ['column.memory-use', 'memoryPercent'],
+  ['column.gpu-use', 'gpuPercent'],
+] as const;
+
+export type Measured = {readonly use?: Use | null};
+
+const useColumns: readonly ListColumn<Measured>[] = useFigures.map(([title, figure]) => ({
+  title,
+  align: 'right',
+  fromWidth: useFromWidth,
+  hasValue: ({use}) => use?.[figure] != null,
+  text: ({use}) => String(use?.[figure] ?? noValue),
+}));
+
+/** For example `CPU 93% mem 40%`. */
+export function useText({use}: Measured, {language}: Locale): string {
+  return useFigures
+    .flatMap(([title, figure]) =>
+      use?.[figure] == null ? [] : `${uiText(language, title).replace('%', '')} ${use[figure]}%`,
+    )
+    .join(' ');
+}
+
+/** The columns that a screen of this width shows for these items. */
+export function shownColumns<Item extends Measured>(
+  columns: readonly ListColumn<Item>[],
+  items: readonly Item[],
+  width = Number.POSITIVE_INFINITY,
+): readonly ListColumn<Item>[] {
+  const shown = columns.filter(
+    ({fromWidth = 0, hasValue}) => width >= fromWidth && (!hasValue || items.some(hasValue)),
+  );
+  const last = shown.at(-1);
+  if (width >= useFromWidth || last === undefined || !items.some(({use}) => use != null)) return shown;
+  return shown.with(-1, {
+    title: 'column.use-or-reason',
+    text: (item, locale) =>
+      'reason' in item && item.reason !== null
+        ? last.text(item, locale)
+        : useText(item, locale) || last.text(item, locale),
+  });
+}
+
+export const jobColumns: readonly ListColumn<ListedJob>[] = [
   {title: 'column.job', maxWidth: 18, text: ({id}) => id},
   {title: 'column.user', maxWidth: 12, text: ({user}) => user},
   {title: 'column.account', fromWidth: 150, maxWidth: 14, text: ({account}) => account ?? noValue},
@@ -46,6 +96,14 @@ export const jobColumns: readonly ListColumn<Job>[] = [
   {title: 'column.elapsed', align: 'right', text: ({elapsedSeconds}) => timeText(elapsedSeconds)},
   {title: 'column.limit', fromWidth: 110, align: 'right', text: ({timeLimitSeconds}) => timeText(timeLimitSeconds)},
   {title: 'column.submitted', fromWidth: 140, text: ({submittedAt}, locale) => formatIsoMoment(submittedAt, locale)},
+  ...useColumns,
+  {
+    title: 'column.waste',
+    align: 'right',
+    fromWidth: 130,
+    hasValue: ({use}) => use != null,
+    text: ({use}) => use?.wastePercent.toFixed(2) ?? noValue,
+  },
   {title: 'column.name', maxWidth: 16, text: ({name}) => name},
   {title: 'column.where', text: whereText},
 ];
@@ -68,5 +126,6 @@ export const nodeColumns: readonly ListColumn<SlurmNode>[] = [
   {title: 'column.load', fromWidth: 100, align: 'right', text: ({load}) => load?.toFixed(1) ?? noValue},
   {title: 'column.memory', align: 'right', text: ({memoryMiB}) => memoryText(memoryMiB)},
   {title: 'column.gpus', align: 'right', text: ({gpus}) => shareText(gpus)},
+  ...useColumns,
   {title: 'column.reason', text: nodeReasonText},
 ];

@@ -18,6 +18,7 @@ export function addWorkloadCommands(program: Command, bind: Bind): void {
       .option('--node <hosts>')
       .option('--filter <words>')
       .addOption(new Option('--finished <days>').argParser(parseDays))
+      .option('--use')
       .addOption(new Option('--sort <order>').choices(jobOrders))
       .addOption(new Option('--print <file>').choices(['stdout', 'stderr', 'script'])),
     async (io, options, [id]) => (await import('./workload.ts')).runJobs(io, options, id),
@@ -28,6 +29,7 @@ export function addWorkloadCommands(program: Command, bind: Bind): void {
       .option('--partition <names>')
       .option('--state <states>')
       .option('--filter <words>')
+      .option('--use')
       .addOption(new Option('--sort <order>').choices(nodeOrders)),
     async (io, options) => (await import('./workload.ts')).runNodes(io, options),
   );
@@ -44,6 +46,7 @@ export function addWorkloadCommands(program: Command, bind: Bind): void {
       .option('--to <date>')
       .option('--user <names>')
       .option('--account <names>')
+      .option('--usage')
       .addOption(new Option('--format <format>').choices(['text', 'csv', 'html']))
       .option('--output <file>'),
     async (io, options) => (await import('./report.ts')).runReport(io, options),

@@ -5,14 +5,22 @@ import {cleanText} from '../../base/core/clean-text.ts';
 import {HpchaError} from '../../base/core/error.ts';
 import {type Language, translate} from '../../base/core/message.ts';
 import type {WorkloadData, WorkloadQuery} from '../../base/core/workload.ts';
-import {type JobDetail, jobFiles, type Part} from '../../base/core/workload.ts';
+import {type JobDetail, jobFiles, type Part, problemsOf} from '../../base/core/workload.ts';
 import {jobOrders, listJobs, listNodes, nodeOrders} from '../../base/core/workload-lists.ts';
 import {uiText} from '../../base/text/console.ts';
 import {jobFacts} from '../../base/text/job-facts.ts';
 import {t} from '../../base/text/phrases.ts';
 import {tableCells, tableRecords} from '../../base/text/table-cells.ts';
 import type {TableTopic} from '../../base/text/table-pages.ts';
-import {jobColumns, type ListColumn, type Locale, nodeColumns, noValue} from '../../base/text/workload-columns.ts';
+import {
+  jobColumns,
+  type ListColumn,
+  type Locale,
+  type Measured,
+  nodeColumns,
+  noValue,
+  shownColumns,
+} from '../../base/text/workload-columns.ts';
 import {readWorkload} from '../../engine/workload/read-workload.ts';
 import type {CliIo} from './io.ts';
 import {languageOf} from './language.ts';
@@ -39,7 +47,23 @@ function printJson(io: CliIo, content: object): void {
   io.stdout(`${JSON.stringify({schema: 1, ...content})}\n`);
 }
 
-function listText<Item>(items: readonly Item[], columns: readonly ListColumn<Item>[], locale: Locale): string {
+/** Prints the JSON or the text. The exit code is 1 if the result may be incomplete. */
+function print(io: CliIo, options: CommandOptions, data: WorkloadData, json: () => object, text: () => string): number {
+  const problems = problemsOf(data);
+  if (options.json) printJson(io, {...json(), ...(problems.length > 0 && {problems})});
+  else {
+    io.stdout(text());
+    for (const problem of problems) io.stderr(`${cleanText(translate(problem, languageOf(options, io.env)))}\n`);
+  }
+  return problems.length > 0 ? 1 : 0;
+}
+
+function listText<Item extends Measured>(
+  items: readonly Item[],
+  all: readonly ListColumn<Item>[],
+  locale: Locale,
+): string {
+  const columns = shownColumns(all, items);
   const head = columns.map(({title}) => uiText(locale.language, title));
   const rows = items.map((item) => columns.map((column) => column.text(item, locale)));
   return textTable(
@@ -53,15 +77,22 @@ export async function runJobs(io: CliIo, options: CommandOptions, id: string | u
   if (options['print'] !== undefined) throw inputError('jobs', t('{given} requires a job ID', {given: '--print'}));
   const {finished, user} = options;
   const days = typeof finished === 'number' ? finished : null;
-  const all = await query(io, options, {kind: 'jobs', days, ...(typeof user === 'string' && {user})});
+  const measures = options['use'] === true || options['sort'] === 'waste';
+  if (measures && days !== null) throw inputError('jobs', t('--use and --sort waste apply only to running jobs'));
+  const wanted = {kind: 'jobs', days, ...(typeof user === 'string' && {user})} as const;
+  const all = await query(io, options, {...wanted, ...(measures && {use: 'now' as const})});
   const jobs = listJobs(all.jobs, filterOf(options), jobOrders.find((order) => order === options['sort']) ?? 'newest');
-  if (options.json) printJson(io, {jobs});
-  else io.stdout(listText(jobs, jobColumns, localeOf(io, options)));
-  return 0;
+  return print(
+    io,
+    options,
+    all,
+    () => ({jobs}),
+    () => listText(jobs, jobColumns, localeOf(io, options)),
+  );
 }
 
 async function runJob(io: CliIo, options: CommandOptions, id: string): Promise<number> {
-  const listOption = ['user', 'account', 'partition', 'state', 'node', 'filter', 'finished', 'sort'].find(
+  const listOption = ['user', 'account', 'partition', 'state', 'node', 'filter', 'finished', 'sort', 'use'].find(
     (name) => options[name] !== undefined,
   );
   if (listOption !== undefined)
@@ -97,27 +128,26 @@ function detailText(detail: JobDetail, locale: Locale): string {
 }
 
 export async function runNodes(io: CliIo, options: CommandOptions): Promise<number> {
-  const all = await query(io, options, {kind: 'nodes'});
+  const all = await query(io, options, {kind: 'nodes', ...(options['use'] === true && {use: 'now' as const})});
   const nodes = listNodes(
     all.nodes,
     filterOf(options),
     nodeOrders.find((order) => order === options['sort']) ?? 'name',
   );
-  if (options.json) printJson(io, {nodes});
-  else io.stdout(listText(nodes, nodeColumns, localeOf(io, options)));
-  return 0;
+  return print(
+    io,
+    options,
+    all,
+    () => ({nodes}),
+    () => listText(nodes, nodeColumns, localeOf(io, options)),
+  );
 }
 
-/** The exit code is 1 if the table may be incomplete. */
 export async function runTable(io: CliIo, options: CommandOptions, topic: TableTopic): Promise<number> {
-  const {table} = await query(io, options, {kind: 'table', topic});
-  const locale = localeOf(io, options);
-  const {problems = []} = table;
-  if (options.json) printJson(io, {[topic]: tableRecords(table), ...(problems.length > 0 && {problems})});
-  else {
-    const {titles, rows, isRightAligned} = tableCells(table, locale);
-    io.stdout(textTable([titles, ...rows], isRightAligned));
-    for (const problem of problems) io.stderr(`${cleanText(translate(problem, locale.language))}\n`);
-  }
-  return problems.length > 0 ? 1 : 0;
+  const data = await query(io, options, {kind: 'table', topic});
+  const text = (): string => {
+    const {titles, rows, isRightAligned} = tableCells(data.table, localeOf(io, options));
+    return textTable([titles, ...rows], isRightAligned);
+  };
+  return print(io, options, data, () => ({[topic]: tableRecords(data.table)}), text);
 }

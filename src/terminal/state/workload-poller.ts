@@ -19,6 +19,11 @@ function shortestPauseMs(query: WorkloadQuery): number {
   return page?.pauseMs ?? minPauseMs;
 }
 
+function withLiveUse(query: WorkloadQuery): WorkloadQuery {
+  const isLive = query.kind === 'nodes' || (query.kind === 'jobs' && query.days === null);
+  return isLive ? {...query, use: 'background'} : query;
+}
+
 type PollerDeps = {
   readonly read: NonNullable<ConsoleDeps['readWorkload']>;
   readonly now: () => number;
@@ -56,7 +61,7 @@ export class WorkloadPoller {
   async #poll(query: WorkloadQuery, signal: AbortSignal): Promise<void> {
     const {read, now, dispatch, toError} = this.#deps;
     const startedAt = now();
-    const event = await read(query, signal).then(
+    const event = await read(withLiveUse(query), signal).then(
       (data): ConsoleEvent => ({type: 'workload-read', query, data, at: now()}),
       (thrown: unknown): ConsoleEvent => ({type: 'workload-failed', query, error: toError(thrown)}),
     );

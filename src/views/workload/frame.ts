@@ -1,12 +1,15 @@
 // What the pages for jobs, nodes and tables share: the tabs, the status line and the visible part of a list.
 
+import {type Text, translate} from '../../base/core/message.ts';
 import {formatClock, formatCount} from '../../base/core/quantity.ts';
+import {problemsOf} from '../../base/core/workload.ts';
 import {isTableTopic, tablePages} from '../../base/text/table-pages.ts';
-import type {ListColumn, Locale} from '../../base/text/workload-columns.ts';
+import {type ListColumn, type Locale, type Measured, shownColumns} from '../../base/text/workload-columns.ts';
 import type {Layer, WorkloadListLayer} from '../../terminal/state/layers.ts';
 import {readingFor} from '../../terminal/state/workload.ts';
 import {tabOf, workloadTabs} from '../../terminal/state/workload-tabs.ts';
 import {cell, type Row, rowWidth, span, spread} from '../kit/row.ts';
+import type {Style} from '../kit/style.ts';
 import {clean, widthOf, wrap} from '../kit/text-width.ts';
 import type {Tone} from '../kit/theme.ts';
 import type {PageContext} from '../page.ts';
@@ -41,10 +44,19 @@ export function tabsRow({style, size}: PageContext, layer: WorkloadListLayer): R
   return shown();
 }
 
-/** Says that the first query is running, or that the last one failed. It is empty while the data is current. */
+const maxProblems = 3;
+
+function problemRows(style: Style, problems: readonly Text[]): readonly Row[] {
+  return problems
+    .slice(0, maxProblems)
+    .map((text) => [span(` ${style.glyphs.level.unknown} ${translate(text, style.language)}`, 'unknown')]);
+}
+
+/** Says that the first query is running, that the last one failed, or what its result lacks. */
 export function troubleRows({state, style, size}: PageContext, layer: Layer): readonly Row[] {
   const {last, error} = readingFor(state, layer);
-  if (error === null) return last === null ? [[span(` ${style.text('workload.loading')}`, 'dim')]] : [];
+  if (error === null && last === null) return [[span(` ${style.text('workload.loading')}`, 'dim')]];
+  if (error === null) return problemRows(style, last === null ? [] : problemsOf(last.data));
   const why = error.what;
   const text =
     last === null
@@ -91,20 +103,18 @@ export type ListView<Item> = {
 };
 
 /** The header and the visible items. Only they are formatted, so the length of the list does not matter. */
-export function listRows<Item>(context: PageContext, view: ListView<Item>): readonly Row[] {
+export function listRows<Item extends Measured>(context: PageContext, view: ListView<Item>): readonly Row[] {
   const {style, size} = context;
   const locale = localeOf(context);
   const first = firstVisible(view.index, view.height - 1);
   const visible = view.items.slice(first, first + view.height - 1);
-  const columns = view.columns
-    .filter(({fromWidth = 0}) => size.width >= fromWidth)
-    .map((column) => {
-      const title = style.text(column.title);
-      const texts = visible.map((item) => clean(column.text(item, locale)));
-      const limit = (column.maxWidth ?? size.width) * (size.width >= 160 ? 2 : 1);
-      const width = Math.min(limit, Math.max(widthOf(title), ...texts.map(widthOf)));
-      return {title, texts, width, align: column.align};
-    });
+  const columns = shownColumns(view.columns, visible, size.width).map((column) => {
+    const title = style.text(column.title);
+    const texts = visible.map((item) => clean(column.text(item, locale)));
+    const limit = (column.maxWidth ?? size.width) * (size.width >= 160 ? 2 : 1);
+    const width = Math.min(limit, Math.max(widthOf(title), ...texts.map(widthOf)));
+    return {title, texts, width, align: column.align};
+  });
   const cells = (textOf: (column: (typeof columns)[number]) => string, tone: Tone): Row =>
     columns.flatMap((column, index) =>
       // The last column is not padded, so that only a text that is too long gets an ellipsis.

@@ -4,6 +4,7 @@ import type {Job} from '../../base/core/job.ts';
 import {memoizeByObject} from '../../base/core/memoize.ts';
 import {formatCount} from '../../base/core/quantity.ts';
 import {taskCount} from '../../base/core/slurm-job.ts';
+import type {ListedJob} from '../../base/core/workload.ts';
 import {jobColumns} from '../../base/text/workload-columns.ts';
 import {indexOfItem} from '../../terminal/state/cursor.ts';
 import type {JobsLayer} from '../../terminal/state/layers.ts';
@@ -25,7 +26,7 @@ export function jobsPage(context: PageContext, layer: JobsLayer): Page {
   const counts = [span(countsText(shown, layer, style))];
   const head = [...top, statusRow(context, counts, {index, count: keys.length, selected: layer.marked.size})];
   if (shown.length === 0) return {rows: [...head, emptyRow(context, all.length > 0)], items: keys, last: 0};
-  const list = listRows(context, {
+  const list = listRows<ListedJob>(context, {
     items: shown,
     index,
     height: size.height - head.length,

@@ -2,7 +2,7 @@
 
 import {memoizeByObject} from '../../base/core/memoize.ts';
 import {conditionOf, type NodeCondition, type SlurmNode} from '../../base/core/workload.ts';
-import {nodeColumns, nodeReasonText} from '../../base/text/workload-columns.ts';
+import {nodeColumns, nodeReasonText, useText} from '../../base/text/workload-columns.ts';
 import {indexOfItem} from '../../terminal/state/cursor.ts';
 import type {NodesLayer} from '../../terminal/state/layers.ts';
 import {readingFor} from '../../terminal/state/workload.ts';
@@ -49,12 +49,13 @@ export function nodesPage(context: PageContext, layer: NodesLayer): Page {
 function detailRows(context: PageContext, node: SlurmNode): readonly Row[] {
   const {style} = context;
   const locale = localeOf(context);
+  const use = useText(node, locale);
   const figures = nodeColumns
-    .filter(({align}) => align === 'right')
+    .filter(({align, hasValue}) => align === 'right' && hasValue === undefined)
     .flatMap(({title, text}) => [span(`  ${style.text(title)} `, 'dim'), span(text(node, locale))]);
   return [
     [span(` ${style.glyphs.cursor} `, 'accent'), span(node.name, 'strong'), span(` ${node.state}`), ...figures],
-    [span(`   ${nodeReasonText(node, locale)}`, 'warning')],
+    [span(`   ${use}${use && '  '}`), span(nodeReasonText(node, locale), 'warning')],
   ];
 }
 

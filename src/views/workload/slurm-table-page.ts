@@ -1,6 +1,5 @@
 // The page of a table, such as the partitions.
 
-import {translate} from '../../base/core/message.ts';
 import {tableCells} from '../../base/text/table-cells.ts';
 import type {LayerOf} from '../../terminal/state/layers.ts';
 import {matchesFilter} from '../../terminal/state/list-order.ts';
@@ -12,18 +11,13 @@ import {type Page, type PageContext, textPage} from '../page.ts';
 import {emptyRow, localeOf, tabsRow, troubleRows} from './frame.ts';
 
 const gap = '  ';
-const maxProblems = 3;
 
 export function slurmTablePage(context: PageContext, layer: LayerOf<'slurm-table'>): Page {
   const {state, style, size} = context;
   const {last, error} = readingFor(state, layer);
-  const status = [tabsRow(context, layer), ...troubleRows(context, layer)];
-  if (last?.data.kind !== 'table') return {rows: status, items: null, last: 0};
+  const top = [tabsRow(context, layer), ...troubleRows(context, layer)];
+  if (last?.data.kind !== 'table') return {rows: top, items: null, last: 0};
   const {table} = last.data;
-  const problems = (table.problems ?? [])
-    .slice(0, maxProblems)
-    .map((text) => [span(` ${style.glyphs.level.unknown} ${translate(text, style.language)}`, 'unknown')]);
-  const top = [...status, ...problems];
   const {titles, rows, isRightAligned} = tableCells(table, localeOf(context));
   const shown = rows.filter((row) => matchesFilter(layer.cursor.filter, row.join(' ')));
   if (shown.length === 0) return {rows: [...top, emptyRow(context, rows.length > 0)], items: null, last: 0};

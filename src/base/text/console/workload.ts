@@ -36,6 +36,11 @@ export const workloadTexts = {
   'column.gpus': {en: 'GPUs', ko: 'GPU'},
   'column.memory': {en: 'memory', ko: '메모리'},
   'column.load': {en: 'load', ko: '부하'},
+  'column.cpu-use': {en: 'CPU%', ko: 'CPU%'},
+  'column.memory-use': {en: 'mem%', ko: '메모리%'},
+  'column.gpu-use': {en: 'GPU%', ko: 'GPU%'},
+  'column.waste': {en: 'waste%', ko: '낭비%'},
+  'column.use-or-reason': {en: 'use or reason', ko: '사용률 또는 이유'},
   'column.submitted': {en: 'submitted', ko: '제출'},
   'column.name': {en: 'name', ko: '이름'},
   'column.where': {en: 'nodes or reason', ko: '노드 또는 이유'},
@@ -82,5 +87,6 @@ export const workloadTexts = {
   'order.user': {en: 'sort: by user', ko: '정렬: 사용자별'},
   'order.elapsed': {en: 'sort: longest first', ko: '정렬: 경과 시간순'},
   'order.cpus': {en: 'sort: most CPUs first', ko: '정렬: CPU가 많은 순'},
+  'order.waste': {en: 'sort: most unused resources first', ko: '정렬: 낭비가 많은 순'},
   'notice.jobs-finished': {en: 'the selected jobs have already finished', ko: '선택한 작업은 이미 종료되었습니다'},
 } as const satisfies Readonly<Record<string, Message>>;
