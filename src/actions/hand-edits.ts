@@ -107,8 +107,8 @@ function differingSettings(
 ): readonly Setting[] {
   return found.flatMap(([key, value], index) => {
     const ours = wanted.filter(([name]) => sameKey(name, key));
-    // The versions that kept no reference copy never chose a DefMemPerCPU, so the value there is the site's.
-    const mayBeOurs = !isCompared && !sameKey(key, 'DefMemPerCPU');
+    // The versions that kept no reference copy never chose these settings, so the value there is the site's.
+    const mayBeOurs = !isCompared && !/^(DefMemPerCPU|EnforcePartLimits|MailProg)$/i.test(key);
     const isRetained = ours.some(([, each]) => mayBeOurs || slurmMeaning(key, each) === slurmMeaning(key, value));
     return isRetained || slurmValue(found.slice(index + 1), key) !== undefined
       ? []

@@ -31,7 +31,7 @@ export async function configureOutgoing(
   return results.flatMap((result) => (result.status === 'rejected' ? [result.reason] : []));
 }
 
-async function trustCertificates(caFile: string | undefined): Promise<void> {
+export async function trustCertificates(caFile: string | undefined): Promise<void> {
   const trusted = [...getCACertificates('default'), ...getCACertificates('system')];
   try {
     if (caFile !== undefined) trusted.push(...(await certificatesIn(caFile)));

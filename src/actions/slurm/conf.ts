@@ -23,6 +23,7 @@ import {hostnames} from '../hostnames.ts';
 import {allHostsSupport} from '../platform.ts';
 import {renderPlain} from '../render.ts';
 import {defaultMemoryPerCpu} from './default-memory.ts';
+import {jobOptions, recordedLicenses} from './job-policy.ts';
 import {adoptsSessions} from './pam-adopt-choice.ts';
 import {slurmPaths, stateSaveLocation} from './paths.ts';
 import {jobHosts, type Tracking} from './process-tracking.ts';
@@ -43,6 +44,7 @@ export function derivedOptions(snapshot: Snapshot, config: ClusterConfig): Optio
   return {
     AccountingStoreFlags: storesScripts ? 'job_script' : undefined,
     DefMemPerCPU: defaultMemoryPerCpu(snapshot, config),
+    ...jobOptions(snapshot, config),
     // An ssh session is adopted into the step that this flag adds to every job.
     PrologFlags: adoptsSessions(snapshot, config) ? 'Contain' : undefined,
     ...rebootOptions(snapshot, config),
@@ -110,7 +112,7 @@ export function slurmConf(config: ClusterConfig, tracking: Tracking, derived: Op
     ...include.map((path) => `Include ${includedPath(config, path)}`),
   ];
   return [
-    `${[withOptions(rendered.trimEnd(), '\n', impliedOptions(config), derived, options), ...trailingLines].join('\n')}\n`,
+    `${[withOptions(rendered.trimEnd(), '\n', impliedOptions(config), derived, options, recordedLicenses(config)), ...trailingLines].join('\n')}\n`,
   ];
 }
 

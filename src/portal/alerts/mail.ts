@@ -37,7 +37,7 @@ function withTlsHint(thrown: unknown): unknown {
 export async function sendMail(
   channel: Channel,
   password: Secret | undefined,
-  {id, subject, text, sender}: Alert,
+  {id, subject, text, sender}: Pick<Alert, 'id' | 'subject' | 'text' | 'sender'>,
   {recipients, responseTimeoutMs}: MailOptions,
 ): Promise<Delivery> {
   const {smtp_host: host = '', smtp_port: port = 25, user, from: configuredFrom, to = []} = channel;

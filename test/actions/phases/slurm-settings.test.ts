@@ -103,7 +103,7 @@ it('creates a QOS before slurmctld starts, but limits its GPUs only after slurmc
   expect(changes).toEqual([
     'slurm-cluster gpu',
     'slurm-cluster low  Priority=1',
-    'slurm-limits gpu  GrpTRES=gres/gpu=2',
+    'slurm-limits gpu  GrpTRES=gres/gpu=2 Flags+=DenyOnLimit',
   ]);
   const order = stages.map(({id}) => id);
   expect(order.indexOf('slurm-limits')).toBeGreaterThan(order.indexOf('slurm-restart'));

@@ -8,7 +8,7 @@ import {type SlurmOptions, type SlurmRunner, stdoutOf} from './runner.ts';
 import {bytesOf, cpuSecondsOf, tresValue} from './values.ts';
 
 /** sstat has only the first two. TotalCPU is exact, but 0 until the step has finished. */
-const columns = ['JobID', 'TRESUsageInTot', 'AllocTRES', 'TotalCPU'] as const;
+export const usageColumns = ['JobID', 'TRESUsageInTot', 'AllocTRES', 'TotalCPU'] as const;
 
 /** sstat reports the running steps, and sacct those that have finished. */
 export async function readJobUsage(
@@ -20,7 +20,7 @@ export async function readJobUsage(
     stdoutOf(slurm, program, ['--noheader', '--parsable2', ...args], options);
   const id = job.array === undefined ? recordedId(job) : job.id;
   const [finished, running] = await Promise.all([
-    hasAccounting ? read('sacct', `--jobs=${id}`, `--format=${columns.join(',')}`) : '',
+    hasAccounting ? read('sacct', `--jobs=${id}`, `--format=${usageColumns.join(',')}`) : '',
     job.phase === 'running' ? read('sstat', `--jobs=${job.rawId}`, '--allsteps', '--format=JobID,TRESUsageInTot') : '',
   ]);
   // One task has the raw ID of its array, for which sstat prints the steps of all tasks.
@@ -30,7 +30,7 @@ export async function readJobUsage(
 }
 
 export function parseUsage(output: string): JobUsage {
-  const rows = splitRows(output, columns);
+  const rows = splitRows(output, usageColumns);
   const steps = rows.filter(({JobID}) => JobID.includes('.'));
   const cpuTimes = steps.flatMap(
     (step) => (cpuSecondsOf(step.TotalCPU) || cpuSecondsOf(tresValue(step.TRESUsageInTot, 'cpu'))) ?? [],
