@@ -490,6 +490,7 @@ describe('the layout', () => {
         // These do their work at intervals, whatever its result.
         'bricks/run-brick-helpers.ts',
         'monitor/follow-galera.ts',
+        'portal/alerts/job-mail/run-job-mail.ts',
         'portal/helpers/probes/look-client.ts',
         'portal/realtime/event-publisher.ts',
         'probes/keepalived/checks.ts',

@@ -51,6 +51,7 @@ export const coverage: Readonly<Record<string, Coverage>> = {
   'gluster-repair': {minutes: 13, subjects: ['volume']},
   'gluster-tls': {minutes: 7, subjects: ['hosts'], also: ['volume'], rotation: 'platform'},
   'healthy-under-load': {minutes: 23, subjects: ['diagnosis', 'health'], rotation: 'load'},
+  'job-services': {minutes: 4, subjects: ['slurm'], also: ['alerts']},
   'ldap-sign-in': {minutes: 3, subjects: ['signIn']},
   lifecycle: {minutes: 7, subjects: ['members', 'backup'], also: ['setup', 'supervisor', 'volume', 'galera']},
   login: {minutes: 8, subjects: ['hosts'], also: ['vip', 'slurm']},

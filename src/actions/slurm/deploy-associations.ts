@@ -9,6 +9,7 @@ import {associationsOf, peopleOf} from '../../engine/config/people.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {idempotentProgram} from '../command-operations.ts';
 import {step} from '../step.ts';
+import {qosSettings} from './job-policy.ts';
 import {slurmPaths} from './paths.ts';
 
 type Entity = {
@@ -54,12 +55,13 @@ function entitiesOf(config: ClusterConfig): readonly Entity[] {
   const {slurm} = config;
   const users = peopleOf(config);
   const membersOf = Map.groupBy(associationsOf(config), ({account}) => account);
-  const qos = new Set([...Object.keys(slurm.qos ?? {}), ...slurm.partitions.flatMap((each) => each.qos ?? [])]);
   const accounts = [
     ...new Set([...accountsParentsFirst(slurm.accounts ?? {}), ...users.flatMap(({account}) => account ?? [])]),
   ];
   return [
-    ...[...qos].map((name) => entity(t('configure the QOS {name}', {name}), ['qos', name, ''], slurm.qos?.[name])),
+    ...[...qosSettings(slurm)].map(([name, settings]) =>
+      entity(t('configure the QOS {name}', {name}), ['qos', name, ''], settings),
+    ),
     ...accounts.flatMap((name) => {
       const {parent, fairshare, qos: allowed, limits} = slurm.accounts?.[name] ?? {};
       return [

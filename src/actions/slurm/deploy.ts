@@ -56,6 +56,7 @@ import {pamAdopt} from './deploy-pam-adopt.ts';
 import {slurmRefusals} from './deploy-refusals.ts';
 import {siteFileSteps} from './deploy-site.ts';
 import {firstController} from './first-controller.ts';
+import {jobServices} from './job-services.ts';
 import {loginFenceSteps} from './lease/deploy-fence.ts';
 import {leaseFileSteps, leaseServices} from './lease/deploy-lease.ts';
 import {resetFenceTerms, stateIntoStores, stateOutOfStores} from './lease/move-state.ts';
@@ -108,7 +109,7 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   const munge = mungeSituation(snapshot, config);
   const tracking = processTracking(snapshot, config);
   const stateExport = stateOutOfStores(snapshot, config);
-  const stateSetup = statePart(snapshot, config);
+  const stateSetup = inSequence(jobServices(snapshot, config), statePart(snapshot, config));
   const access = slurmAccess(snapshot, config);
   const pam = pamAdopt(snapshot, config);
   const modules = createModuleTree(config);

@@ -61,7 +61,19 @@ export const commandGroups: readonly CommandGroup[] = [
   {title: {en: 'Monitor', ko: '모니터링'}, commands: ['status', 'health', 'logs', 'incidents', 'replay']},
   {
     title: {en: 'Daily work', ko: '일상 업무'},
-    commands: ['jobs', 'nodes', 'partitions', 'reservations', 'qos', 'fairshare', 'user', 'software', 'exec', 'report'],
+    commands: [
+      'jobs',
+      'nodes',
+      'partitions',
+      'reservations',
+      'qos',
+      'fairshare',
+      'licenses',
+      'user',
+      'software',
+      'exec',
+      'report',
+    ],
   },
   {
     title: {en: 'Maintenance', ko: '유지보수'},
