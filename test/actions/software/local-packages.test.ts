@@ -5,13 +5,15 @@ import {expect, it} from 'vitest';
 import {preparePhase} from '../../../src/actions/host/deploy.ts';
 import {distributionOn} from '../../../src/actions/platform.ts';
 import {slurmPhase} from '../../../src/actions/slurm/deploy.ts';
+import {planUpgrade} from '../../../src/actions/upgrade/plan.ts';
 import type {SurveyFacts} from '../../../src/base/core/facts/survey.ts';
 import {translate} from '../../../src/base/core/message.ts';
 import {parsePackageFile} from '../../../src/base/core/software.ts';
 import {readLocalPackages, withLocalPackages} from '../../../src/engine/bundle/local-packages.ts';
 import {scratchHost} from '../../support/scratch-host.ts';
-import {bareSnapshot, configOf} from '../support/cluster.ts';
+import {bareSnapshot, configOf, planOf} from '../support/cluster.ts';
 import {partOf, refusedCodes} from '../support/parts.ts';
+import {configWith, servingCluster} from '../support/serving-cluster.ts';
 
 const parts = ['', '-client', '-slurmctld', '-slurmdbd', '-slurmd', '-libpam-slurm-adopt'];
 const schedmd = parts.map((part) => `slurm-smd${part}_23.11.10-1_amd64.deb`);
@@ -61,6 +63,18 @@ it.each([
   ],
 ])('with %s, the refusals are as expected', async (_case, files, onHost, codes) => {
   expect(refusedCodes((await site(files, onHost)).prepare)).toEqual(codes.map((code) => `${code}@cluster`));
+});
+
+it('upgrade sends the directory to a host before its download, and refuses without the directory', async () => {
+  const upgrade = async (files: readonly string[]) => {
+    const config = {...configWith(3), packages: {local: directoryWith(files)}};
+    const snapshot = await withLocalPackages(servingCluster(), config.packages.local);
+    return planUpgrade({config, snapshot, input: {emptyQueue: false}, overrides: []});
+  };
+  const {steps} = planOf(await upgrade(['apptainer_1.4.5_amd64.deb']));
+  const kinds = steps.flatMap(({on, operation}) => (on === 'node001' ? operation.kind : []));
+  expect(kinds).toEqual(['upload', 'exec', 'verify']);
+  expect(await upgrade([])).toMatchObject({kind: 'refusal', findings: [{code: 'LocalPackagesUnusable'}]});
 });
 
 it('deployed hosts keep their packages if this computer lacks the directory', async () => {
