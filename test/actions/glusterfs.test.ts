@@ -83,7 +83,7 @@ describe('a new volume', () => {
       operation.kind === 'mount' ? [[on, operation.options] as const] : [],
     );
     expect(mounts.find(([on]) => on === 'server2')?.[1]).toBe(
-      'defaults,_netdev,backup-volfile-servers=server1:server3,nofail,x-systemd.after=glusterd.service,x-systemd.requires=hpcha-gluster-ready.service,x-systemd.mount-timeout=90,use-readdirp=no',
+      'defaults,_netdev,backup-volfile-servers=server1:server3,nofail,x-systemd.after=glusterd.service,x-systemd.requires=hpcha-gluster-ready.service,x-systemd.mount-timeout=90,use-readdirp=no,xlator-option=data_volume-quick-read.max-file-size=0',
     );
   });
 
@@ -94,7 +94,8 @@ describe('a new volume', () => {
       path: '/mnt/glusterfs',
       source: 'server1:/data_volume',
       fstype: 'glusterfs',
-      options: 'defaults,_netdev,backup-volfile-servers=server2:server3,x-systemd.mount-timeout=90,use-readdirp=no',
+      options:
+        'defaults,_netdev,backup-volfile-servers=server2:server3,x-systemd.mount-timeout=90,use-readdirp=no,xlator-option=data_volume-quick-read.max-file-size=0',
       servers: ['server1', '10.0.0.101', 'server2', '10.0.0.102', 'server3', '10.0.0.103'],
     });
     expect(execTitled(made, 'set quorum and options')?.argv.at(-1)).toMatch(/(^|,)10\.0\.0\.201(,|$)/);

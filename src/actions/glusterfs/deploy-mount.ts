@@ -36,6 +36,8 @@ export function mountStep(
   // With readdirp, a listing takes all sizes from one brick, even if that brick has missed writes, and `tar` then reads
   // short files. A lookup asks all bricks. An existing mount keeps its options until it is mounted again.
   const lookUpEachName = replica_count > 1 ? ['use-readdirp=no'] : [];
+  // Otherwise every brick sends a small file's content with each lookup, although no read may use it (volume-options.ts).
+  const withoutContent = replica_count > 1 ? [`xlator-option=${volume_name}-quick-read.max-file-size=0`] : [];
   return step({
     stage,
     on,
@@ -45,7 +47,7 @@ export function mountStep(
       path,
       source: `${server}:/${volume_name}`,
       fstype: 'glusterfs',
-      options: [options, ...lookUpEachName, ...(acl ? ['acl'] : [])].join(','),
+      options: [options, ...lookUpEachName, ...withoutContent, ...(acl ? ['acl'] : [])].join(','),
       servers,
     },
     after: [check('mounted', {path, fstype: 'fuse.glusterfs'})],

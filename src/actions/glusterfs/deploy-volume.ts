@@ -8,7 +8,7 @@ import type {HostName} from '../../base/core/service.ts';
 import {t} from '../../base/text/phrases.ts';
 import {controllersWith} from '../../engine/config/hosts.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
-import {exitsZero, shellProgram} from '../command-operations.ts';
+import {exitsZero, shellProgram, verifyCommand} from '../command-operations.ts';
 import {hostnames} from '../hostnames.ts';
 import {check, checkOn, step} from '../step.ts';
 import {volumeOptions} from './volume-options.ts';
@@ -33,6 +33,8 @@ export type VolumeStatus = {
   readonly blank: boolean;
   /** The value that granular-entry-heal will show once it is enabled, or null if no step is needed. */
   readonly granular: 'on' | 'enable' | null;
+  /** The value of performance.write-behind, if the volume sets it. */
+  readonly writeBehind?: string | undefined;
 };
 
 /** All of these run on one controller, because the commands lock the whole pool. */
@@ -40,12 +42,14 @@ export function volumeSteps(
   stage: string,
   on: HostName,
   config: ClusterConfig,
-  {exists, blank, granular}: VolumeStatus,
+  {exists, blank, granular, writeBehind}: VolumeStatus,
 ): readonly Step[] {
   const owners = hostnames(brickOwners(config));
+  const changesGraph = writeBehind === (config.storage.gluster.write_behind ? 'off' : 'on');
   return [
     ...(exists ? [] : [createStep(stage, on, config)]),
     ...(controllersWith(config, 'glusterfs').length >= 3 ? [quorumRatioStep(stage, on)] : []),
+    ...(changesGraph ? [noDeletedFilesStep(stage, on, config)] : []),
     optionStep(stage, on, config),
     privilegedPortsStep(stage, on, config),
     startStep(stage, on, config, blank),
@@ -148,6 +152,12 @@ export function optionStep(stage: string, on: HostName, config: ClusterConfig): 
       },
     },
   });
+}
+
+/** After a change of its graph, a client opens its files again. That fails for those that have been deleted. */
+function noDeletedFilesStep(stage: string, on: HostName, config: ClusterConfig): Step {
+  const argv = shellProgram('glusterfs/no-deleted-files', config.storage.gluster.brick_path);
+  return step({stage, on, title: t('check that no deleted file is still open'), operation: verifyCommand(argv)});
 }
 
 /** With this option, the bricks refuse ordinary users even if the port guard is not loaded. */

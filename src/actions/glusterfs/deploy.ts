@@ -58,7 +58,9 @@ export const glusterfsPhase: Phase = {
 /** The site's file systems belong to this phase too. They are mounted whether or not the cluster has GlusterFS. */
 function planStorage(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   const part = planGlusterfs(snapshot, config);
-  return part.kind === 'refusal' ? part : {...part, ...inSequence(part, siteStorage(snapshot, config))};
+  return part.kind === 'refusal'
+    ? part
+    : {...part, ...inSequence(part, siteStorage(snapshot, config))};
 }
 
 function planGlusterfs(snapshot: Snapshot, config: ClusterConfig): PhasePart {
@@ -80,6 +82,7 @@ function planGlusterfs(snapshot: Snapshot, config: ClusterConfig): PhasePart {
         exists,
         blank: blank.length > 0,
         granular: granularHealValue(snapshot),
+        writeBehind: readingValue(snapshot.shared.glusterVolume)?.volume?.options['performance.write-behind'],
       }),
       ...controllers.flatMap(({hostname}) => [
         ...mountSteps(stages.mount.id, hostname, config),

@@ -6,13 +6,21 @@ import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {trustedPatterns} from '../../engine/config/trusted-hosts.ts';
 import {tlsOptions} from './deploy-tls.ts';
 
+/** Writes that overtake each other would show zeros to other hosts. Larger requests make up for sending them in turn. */
+const orderedWriteBehind = [
+  ['performance.strict-write-ordering', 'on'],
+  ['performance.strict-o-direct', 'on'],
+  ['performance.write-behind-window-size', '4MB'],
+  ['performance.aggregate-size', '1MB'],
+] as const;
+
 /**
  * Client quorum (a write needs 2 of 3 bricks) prevents replicas from diverging and slurmctld from running twice. Server
  * quorum protects the configuration. No policy resolves a split brain automatically
  * (docs/development/services.md#gluster-quorum).
  */
 export function volumeOptions(config: ClusterConfig): readonly (readonly [string, string])[] {
-  const {replica_count, ping_timeout} = config.storage.gluster;
+  const {replica_count, ping_timeout, write_behind} = config.storage.gluster;
   const controllers = controllersWith(config, 'glusterfs');
   // Jobs run in directories on the volume, so compute nodes mount it too.
   const allowed = addressesOf([...controllers, ...config.nodes.compute_nodes]);
@@ -43,8 +51,11 @@ export function volumeOptions(config: ClusterConfig): readonly (readonly [string
   return [
     ...(replica_count === 1 ? [] : replicated),
     ['network.ping-timeout', String(ping_timeout)],
-    // Slurm's state must be on the bricks when a write returns.
-    ['performance.write-behind', 'off'],
+    // write-behind gives the error of a delayed write to whichever process closes the file next, and then drops the
+    // data. The writer's own fsync and close succeed (docs/development/volume.md#speed).
+    ['performance.write-behind', write_behind ? 'on' : 'off'],
+    ...(write_behind ? orderedWriteBehind : []),
+    // close must wait for the writes, and a file that is open must stay readable after another host has deleted it.
     ['performance.flush-behind', 'off'],
     ['performance.open-behind', 'off'],
     ...deadPeerTimeouts(ping_timeout),

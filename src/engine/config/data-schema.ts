@@ -49,6 +49,12 @@ export const glusterSchema = z.strictObject({
     .describe(
       'Encrypt and authenticate all Gluster traffic with TLS. Run stop before you change it. If it is not set, setup leaves TLS as it is.',
     ),
+  write_behind: z
+    .boolean()
+    .optional()
+    .describe(
+      'Let a write return before the bricks have it, which makes small appends much faster. If such a write then fails, fsync and close may not report that. Default: false.',
+    ),
   ping_timeout: z
     .int()
     .min(1)

@@ -12,6 +12,7 @@ export const actionsGlusterfsPhrases = definePhrases(() => ({
   'GlusterFS is not deployed': 'GlusterFS가 배포되지 않음',
   'the volume does not exist in the storage pool': '스토리지 풀에 해당 볼륨이 없음',
   '{count} entries pending heal': '자가 치유 대기 {count}건',
+  'check that no deleted file is still open': '삭제되었지만 열려 있는 파일이 없는지 확인',
   'install the comparison of the bricks': '브릭 비교 설치',
   'enable the comparison after a power failure': '정전 후 비교 활성화',
   'start the automatic repair of the volume': '볼륨 자동 복구 시작',
