@@ -5,7 +5,9 @@
 set -eu
 verb=$1 bin=$2 nodes=$3
 if [ "$verb" = check ]; then
-  jobs=$("${bin}squeue" --all --noheader --nodelist="$nodes" --format=%i)
+  jobs=$("${bin}squeue" --all --noheader --nodelist="$nodes" --format='%i|%.12j')
+  # The job of the user checks lasts seconds, and may be lost.
+  jobs=$(printf '%s\n' "$jobs" | sed '/| hpcha-probe$/d; s/|.*//')
   [ -z "$jobs" ] && exit
   printf '%s\n' "$jobs" | paste -s -d ' ' - | sed 's/^/jobs: /'
   exit 1

@@ -9,7 +9,9 @@ if [ $# -gt 0 ]; then
   [ -n "$nodes" ] || exit 0
   set -- --nodelist="$nodes"
 fi
-jobs=$("${bin}squeue" --all --noheader --states=running,suspended,completing,configuring --format='%i on %N' "$@")
+jobs=$("${bin}squeue" --all --noheader --states=running,suspended,completing,configuring --format='%i on %N|%.12j' "$@")
+# The job of the user checks lasts seconds, and may be lost.
+jobs=$(printf '%s\n' "$jobs" | sed '/| hpcha-probe$/d; s/|.*//')
 [ -n "$jobs" ] || exit 0
 echo "These jobs still run: $(printf '%s\n' "$jobs" | head -n 10 | paste -sd ';' | sed 's/;/; /g')." \
   "Drain the nodes and wait for the jobs." >&2

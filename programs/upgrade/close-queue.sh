@@ -11,6 +11,8 @@ earlier=$([ ! -e "$record" ] || cat "$record")
 printf '%s\n' "$earlier" "$open" >"$record"
 trap 'all UP; if [ -n "$earlier" ]; then echo "$earlier" >"$record"; else rm "$record"; fi' EXIT
 all "$2"
-jobs=$("${bin}squeue" --all --noheader --states="$3" --format=%i)
-[ -z "$jobs" ] || { echo "these jobs appeared since the plan was made:" $jobs >&2; exit 1; }
+jobs=$("${bin}squeue" --all --noheader --states="$3" --format='%i|%.12j')
+# The job of the user checks lasts seconds, and may be lost.
+jobs=$(printf '%s\n' "$jobs" | sed '/| hpcha-probe$/d; s/|.*//')
+[ -z "$jobs" ] || { echo "these jobs would be lost in the upgrade:" $jobs >&2; exit 1; }
 trap - EXIT

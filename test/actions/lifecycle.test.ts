@@ -77,7 +77,7 @@ describe('upgrade', () => {
 
   it('refuses before anything changes', () => {
     expect(codes('upgrade', {to: '13'}, servingCluster())).toEqual(['UpgradeSlurmTooFar']);
-    expect(codes('upgrade', {to: '13', emptyQueue: true}, servingCluster({}, {pending: 1}))).toEqual(['UpgradeJobs']);
+    expect(codes('upgrade', {to: '13', emptyQueue: true}, servingCluster({}, {pending: 2}))).toEqual(['UpgradeJobs']);
     expect(codes('upgrade', {to: 'forky'}, servingCluster())).toEqual(['UpgradeSkipsRelease']);
     expect(codes('upgrade', {to: '12'}, servingCluster())).toEqual(['UpgradeThere']);
   });

@@ -67,7 +67,7 @@ describe('the check for running jobs', () => {
   const check = (...hosts: string[]) =>
     scratchHost({
       sinfo: "printf 'n1\\nn1\\nn2\\n'",
-      squeue: 'case $* in *nodelist=n2) ;; *nodelist=n1 | *%N) echo 7 on n1 ;; *) exit 1 ;; esac',
+      squeue: 'case $* in *nodelist=n2) ;; *nodelist=n1 | *%.12j) echo 7 on n1 ;; *) exit 1 ;; esac',
     }).run(programText('slurm/no-running-jobs.sh'), '', ...hosts);
 
   it('names the jobs on the given hosts, or on all nodes', () => {

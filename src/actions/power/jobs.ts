@@ -41,8 +41,7 @@ export function jobQueries(context: Context): readonly JobQuery[] {
   const on = slurmControl(snapshot, config).inControl;
   if (on === undefined || nodes.length === 0)
     return nodes.map((node) => ({on: node, argv: shellProgram('slurm/job-steps')}));
-  const squeue = `${slurmPaths(config).bin}squeue`;
-  return [{on, argv: [squeue, '--all', '--noheader', `--nodelist=${compressHostlist(nodes)}`, '--format=%i']}];
+  return [{on, argv: shellProgram('slurm/jobs-on-nodes', slurmPaths(config).bin, compressHostlist(nodes))}];
 }
 
 export function jobBlockers(context: Context): readonly Finding[] {

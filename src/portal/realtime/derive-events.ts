@@ -4,6 +4,7 @@ import {HpchaError} from '../../base/core/error.ts';
 import {amendFinding, type Finding} from '../../base/core/finding.ts';
 import {isAlarming} from '../../base/core/incident.ts';
 import type {FindingLevel} from '../../base/core/level.ts';
+import {probeJobName} from '../../base/core/probe-user.ts';
 import {parseJobId} from '../../base/core/slurm-job.ts';
 import type {Judgement} from '../../base/core/verdict.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
@@ -89,7 +90,7 @@ export function jobEvents({jobs, hasWaiting, unread}: SeenQueue, known: Known, a
   const there = new Set<string>();
   for (const job of jobs) {
     const subject = `job ${job.job.replace(/\[.*/, '[]')}`;
-    if (there.has(subject)) continue;
+    if (there.has(subject) || job.name === probeJobName) continue;
     there.add(subject);
     const before = jobOf(known.get(subject));
     if (before?.state === job.state) continue;
