@@ -5,7 +5,7 @@ import {executablePath} from '../base/core/executable-path.ts';
 import type {Step} from '../base/core/plan.ts';
 import type {HostName} from '../base/core/service.ts';
 import {t} from '../base/text/phrases.ts';
-import {hasSlurmLease, leaseVoters, observersOf} from '../engine/config/hosts.ts';
+import {controllersWith, hasSlurmLease, leaseVoters, observersOf} from '../engine/config/hosts.ts';
 import type {ClusterConfig} from '../engine/config/schema.ts';
 import {check, step} from './step.ts';
 import {timeouts} from './timeouts.ts';
@@ -19,6 +19,7 @@ export function programStep(stage: string, on: HostName, config: ClusterConfig):
   const voter = hasSlurmLease(config) ? leaseVoters(config).find(isHere) : undefined;
   const marks = [
     ...(observersOf(config).some(isHere) ? ['hpcha-web'] : []),
+    ...(controllersWith(config, 'slurm').some(isHere) ? ['hpcha-user-checks'] : []),
     ...(voter === undefined ? [] : ['hpcha-slurm-store']),
     ...(voter?.services.slurm === true ? ['slurmctld'] : []),
   ];

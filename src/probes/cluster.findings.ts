@@ -90,42 +90,84 @@ export const clusterRecords = defineFindings({
     },
   },
   UserCheckFailed: {
-    en: '{effect}: {cause} ({hosts}). {fix} Error: "{error}"',
-    ko: '{effect}: {cause}({hosts}). {fix} 오류: "{error}"',
+    en: '{effect}: {cause} ({hosts}). {fix} Error: "{error}"{clues}',
+    ko: '{effect}: {cause}({hosts}). {fix} 오류: "{error}"{clues}',
+    defaults: {clues: ''},
     rule: {
-      en: 'Critical if a user check has failed twice in a row, and its error, a dependency or a recent log line shows the cause. Warning for the checks login, accounting, completion, errors and replica. The check nodes has the severity of SlurmNodesDown.',
-      ko: '심각: 사용자 점검이 두 번 연속 실패했고 오류, 의존 항목 또는 최근 로그에서 원인이 확인된 경우. 경고: login, accounting, completion, errors, replica 점검인 경우. nodes 점검은 SlurmNodesDown의 심각도를 따릅니다.',
+      en: 'Critical if a user check has failed twice in a row, and its error, a dependency or a recent log line shows the cause. Warning for the checks accounting, completion, errors and replica, for a nologin file or a missing PAM module, and for jobs that fail on at most 20 % of the nodes. The check nodes has the severity of SlurmNodesDown.',
+      ko: '심각: 사용자 점검이 두 번 연속 실패했고 오류, 의존 항목 또는 최근 로그에서 원인이 확인된 경우. 경고: accounting, completion, errors, replica 점검인 경우, nologin 파일이 있거나 PAM 모듈이 없는 경우, 노드의 20% 이하에서만 작업이 실패하는 경우. nodes 점검은 SlurmNodesDown의 심각도를 따릅니다.',
     },
     advice: {
-      en: 'After the repair, this finding clears within 20 s. To repeat a check yourself, run `/usr/local/lib/hpcha/user-checks NAME` on that controller.',
-      ko: '복구하면 이 진단 항목은 20초 안에 사라집니다. 직접 다시 점검하려면 해당 컨트롤러에서 `/usr/local/lib/hpcha/user-checks NAME`을 실행하십시오.',
+      en: 'After the repair, this finding clears within 40 s. `systemctl reload hpcha-user-checks` on that controller repeats all checks immediately.',
+      ko: '복구하면 이 진단 항목은 40초 안에 사라집니다. 해당 컨트롤러에서 `systemctl reload hpcha-user-checks`를 실행하면 모든 점검을 즉시 다시 수행합니다.',
     },
     incident: {graceSeconds: 25},
   },
-  UserCheckUnexplained: withAdvice({
-    en: [
-      '{effect} ({hosts}): "{error}". The cause was not found.',
-      'Run hpcha-tui status --all to see the recent log lines.',
-    ],
-    ko: ['{effect}({hosts}): "{error}". 원인을 찾지 못했습니다.', 'hpcha-tui status --all로 최근 로그를 확인하십시오.'],
+  UserCheckUnexplained: {
+    en: '{effect} ({hosts}): "{error}".{clues}',
+    ko: '{effect}({hosts}): "{error}".{clues}',
+    defaults: {clues: ''},
     rule: {
-      en: 'Critical if a user check has failed twice in a row, its cause is unknown, and no other finding can explain it. Warning if it passes on another controller, and for the checks login and accounting.',
-      ko: '심각: 사용자 점검이 두 번 연속 실패했고 원인을 알 수 없으며 다른 진단 항목으로도 설명되지 않는 경우. 경고: 다른 컨트롤러에서는 통과하거나 login과 accounting 점검인 경우.',
+      en: 'Critical if a user check has failed twice in a row, no known cause matches, and no other finding can explain it. Warning if it passes on another controller, for the check accounting, and for jobs that fail on at most 20 % of the nodes.',
+      ko: '심각: 사용자 점검이 두 번 연속 실패했고 알려진 원인과 일치하지 않으며 다른 진단 항목으로도 설명되지 않는 경우. 경고: 다른 컨트롤러에서는 통과하는 경우, accounting 점검인 경우, 노드의 20% 이하에서만 작업이 실패하는 경우.',
+    },
+    advice: {
+      en: 'Start with the changes that the message names. `hpcha-tui status --all` shows all changes and log lines. If a new rule refuses only the probe user, admit that user or set `health.user`.',
+      ko: '메시지에 나온 변경 사항부터 확인하십시오. `hpcha-tui status --all`은 모든 변경 사항과 로그를 보여 줍니다. 새 규칙이 프로브 사용자만 거부한다면 그 사용자를 허용하거나 `health.user`를 설정하십시오.',
     },
     incident: {graceSeconds: 25},
-  }),
+  },
+  UserCheckSlow: {
+    en: 'The user check {name} takes {seconds} s instead of the usual {usual} s ({hosts}).{clues}',
+    ko: '사용자 점검 {name}에 평소 {usual}초가 걸리지만 지금은 {seconds}초가 걸립니다({hosts}).{clues}',
+    rule: {
+      en: 'Warning if a user check has taken more than 5 s and ten times its median, three times in a row, and no other finding can explain it.',
+      ko: '경고: 사용자 점검이 세 번 연속으로 5초와 중앙값의 10배를 모두 넘겼고 다른 진단 항목으로 설명되지 않는 경우.',
+    },
+    advice: {
+      en: 'Start with the stage and the changes that the message names, and check the load on those hosts.',
+      ko: '메시지에 나온 단계와 변경 사항부터 확인하고, 해당 호스트의 부하를 점검하십시오.',
+    },
+    incident: {graceSeconds: 25},
+  },
   UserCheckJobRefused: withAdvice({
     en: [
-      'Whether jobs can start is not checked, because Slurm refuses the test job of the user nobody: "{error}".',
+      'Whether jobs can start is not checked, because Slurm refuses the job of the probe user: "{error}".',
       'Set health.user and health.job_options, and run hpcha-tui setup.',
     ],
     ko: [
-      'Slurm이 nobody 사용자의 테스트 작업을 거부하여 작업 시작 가능 여부를 점검하지 못합니다: "{error}".',
+      'Slurm이 프로브 사용자의 작업을 거부하여 작업 시작 가능 여부를 점검하지 못합니다: "{error}".',
       'health.user와 health.job_options를 설정하고 hpcha-tui setup을 실행하십시오.',
     ],
     rule: {
-      en: 'Info if health.user is not set and Slurm rejects the test job, as it does where every job needs an account.',
-      ko: '정보: health.user가 설정되지 않았고 Slurm이 테스트 작업을 거부한 경우(모든 작업에 계정이 필요한 사이트 등).',
+      en: "Info if health.user is not set and Slurm has never accepted the probe user's job, as where a site's rule requires a project.",
+      ko: '정보: health.user가 설정되지 않았고 Slurm이 프로브 사용자의 작업을 한 번도 받아들이지 않은 경우(사이트 규칙이 프로젝트 지정을 요구하는 경우 등).',
     },
   }),
+  UserCheckRefused: withAdvice({
+    en: [
+      'The user check {name} has never passed ({hosts}), so it says nothing about real users: "{error}".',
+      'Admit the probe user, set health.user, or list the check in health.skip.',
+    ],
+    ko: [
+      '사용자 점검 {name}이(가) 한 번도 통과하지 못해({hosts}) 실제 사용자의 상태는 알 수 없습니다: "{error}".',
+      '프로브 사용자를 허용하거나, health.user를 설정하거나, 이 점검을 health.skip에 추가하십시오.',
+    ],
+    rule: {
+      en: 'Info if the probe user has never got past a stage that a site can close on purpose, such as an ssh login with a second factor.',
+      ko: '정보: 2단계 인증을 요구하는 ssh 로그인처럼 사이트가 의도적으로 막을 수 있는 단계를 프로브 사용자가 한 번도 통과하지 못한 경우.',
+    },
+  }),
+  UserCheckNoRoom: {
+    en: 'No job of the probe user has run recently, because {why}',
+    ko: '최근에 프로브 사용자의 작업을 실행하지 못했습니다: {why}',
+    rule: {
+      en: 'Info if the probe user has found no room for a job for 150 s.',
+      ko: '정보: 프로브 사용자의 작업을 실행할 자리가 150초 동안 없었던 경우.',
+    },
+    advice: {
+      en: 'Nothing needs to be done on a full cluster. The job runs as soon as a CPU is free.',
+      ko: '클러스터가 가득 찬 경우에는 조치가 필요 없습니다. CPU가 비면 작업이 실행됩니다.',
+    },
+  },
 });

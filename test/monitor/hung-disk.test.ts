@@ -1,42 +1,43 @@
 // A disk that holds only the database or a brick is named when it hangs, and explains the failures of its services.
 
-import {execFileSync} from 'node:child_process';
-import {mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
+import {mkdirSync, mkdtempSync, readdirSync, rmSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {describe, expect, it, onTestFinished} from 'vitest';
-import {renderPlain} from '../../src/actions/render.ts';
+import {streamProcess} from '../../src/base/system/run-process.ts';
+import {hungDisk} from '../../src/controller/user-checks/daemon-probes.ts';
 import {causesOf} from '../../src/engine/incidents/causes.ts';
 import {judge} from '../../src/engine/monitor/judge.ts';
 import {recordedCluster} from '../support/recorded-cluster.ts';
 
-const template = readFileSync(new URL('../../templates/health/user-checks.sh.eta', import.meta.url), 'utf8');
-
 describe('the check of the disks', () => {
-  function run(programs = {}) {
+  function disks() {
     const root = mkdtempSync(join(tmpdir(), 'hpcha-disks-'));
     onTestFinished(() => rmSync(root, {recursive: true}));
-    for (const name of ['logs', 'database', 'brick']) mkdirSync(join(root, name));
-    for (const [name, body] of Object.entries(programs))
-      writeFileSync(join(root, name), `#!/bin/sh\n${body}\n`, {mode: 0o755});
-    const script = renderPlain('health/user-checks.sh', {
-      ...Object.fromEntries(template.match(/(?<=\bit\.)(?!quote)\w+/g).map((name) => [name, 'unused'])),
-      ...{peers: [], peerNames: [], jobOptions: [], checks: [], mtuFunction: '', results: root},
-      dataDirectories: ['database', 'missing', 'brick'].map((name) => join(root, name)),
-    });
-    const env = {PATH: `${root}:${process.env['PATH']}`};
-    const output = execFileSync('bash', ['-c', script, 'user-checks', 'disks'], {encoding: 'utf8', env});
-    return {root, lines: output.trim().split('\n')};
+    for (const name of ['database', 'brick']) mkdirSync(join(root, name));
+    return {root, directories: ['database', 'missing', 'brick'].map((name) => join(root, name))};
   }
 
-  it('leaves no file in the directories', () => {
-    const {root} = run();
+  it('leaves no file in the directories', async () => {
+    const {root, directories} = disks();
+    expect(await hungDisk(directories, root)).toBeUndefined();
     expect(['database', 'brick'].flatMap((name) => readdirSync(join(root, name)))).toEqual([]);
   });
 
-  it('prints each directory before it writes there, so that the last line names the one that hangs', () => {
-    const {root, lines} = run({perl: 'echo write'});
-    expect(lines).toEqual(['database', 'missing', 'brick'].flatMap((name) => [join(root, name), 'write']));
+  it('names the directory in which an earlier write still hangs', async () => {
+    const {root} = disks();
+    const brick = join(root, 'brick');
+    const earlier = streamProcess([
+      'flock',
+      '--no-fork',
+      join(root, `.lock${brick.replaceAll('/', '-')}`),
+      'sh',
+      '-c',
+      'echo; read line',
+    ]);
+    onTestFinished(() => void earlier.kill());
+    await new Promise((resolve) => earlier.stdout.once('data', resolve));
+    expect(await hungDisk([brick], root, 1000)).toBe(`no response within 1 s ${brick}`);
   });
 });
 

@@ -1,11 +1,12 @@
 // Reads and judges the results of the user checks. test/long/outages.test.ts causes the failures on real services.
 
+import {readFileSync} from 'node:fs';
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {findingText} from '../../src/engine/findings/catalogue.ts';
 import {userActivityLevels} from '../../src/engine/monitor/user-checks/activities.ts';
 import {userCheckFindings} from '../../src/engine/monitor/user-checks/findings.ts';
-import {parseUserChecks} from '../../src/probes/host/read-user-checks.ts';
+import {parseExplanation, parseUserChecks} from '../../src/probes/host/read-user-checks.ts';
 import {configOf, seen} from '../probes/support/readings.ts';
 
 const passed = (name) => ({name, ageSeconds: 5, failures: 0, error: '', logs: []});
@@ -64,7 +65,7 @@ describe('a failed check', () => {
   it('means a full job table only if sbatch itself reports the temporary error', () => {
     const logs = ['error: Sending message type DBD_REGISTER_CTLD: 11: Resource temporarily unavailable'];
     const drained = observed([failed('job', 'allocation failure: odd', {logs})]);
-    expect(judged(drained, [other('SlurmNodesDrainedBySlurm', 'slurm')])).toEqual([]);
+    expect(judged(drained)).toEqual(['info UserCheckJobRefused server1']);
     const full = observed([failed('job', 'allocation failure: Resource temporarily unavailable')]);
     expect(judged(full)).toEqual(['critical UserCheckFailed server1 job-table']);
   });
@@ -119,7 +120,7 @@ describe('a failed check', () => {
   });
 });
 
-it("a refusal of the test job is info for the account nobody, and critical for the site's own user", () => {
+it("a refusal of the test job is info for the built-in user, and critical for the site's own user", () => {
   const input = observed([failed('job', 'allocation failure: Invalid account or account/partition combination')]);
   expect([judged(input), userActivityLevels(input, [])]).toEqual([['info UserCheckJobRefused server1'], allUnknown]);
   const withUser = {...input, config: {...input.config, health: {user: 'monitor'}}};
@@ -131,7 +132,7 @@ it('an activity is critical if it fails everywhere or a finding rules it out, an
     [passed('login'), passed('job'), failed('store', 'odd'), failed('redis', 'odd')],
     [passed('login'), failed('store', 'odd'), passed('redis')],
   );
-  const levels = {login: 'ok', submit: 'unknown', run: 'critical', store: 'critical', database: 'warning'};
+  const levels = {login: 'ok', submit: 'ok', run: 'critical', store: 'critical', database: 'warning'};
   expect(userActivityLevels(input, [other('SlurmAllNodesReserved', 'slurm')])).toEqual(levels);
   expect(userActivityLevels(observed([]), [])).toBeUndefined();
 });
@@ -150,6 +151,83 @@ it.each(['GaleraNotApplying', 'GaleraDataDiffers'])('%s makes the databases a wa
   expect(levels).toEqual({...allUnknown, database: 'warning'});
 });
 
+describe('the probe user', () => {
+  const tried = (name, more = {}) => ({...passed(name), ms: 50, stage: 'any', hasPassed: true, ...more});
+  const broken = (name, stage, more = {}) =>
+    tried(name, {failures: 2, error: 'odd', stage, lastedSeconds: 20, ...more});
+  const textOf = (input, language = 'en') => findingText(userCheckFindings(input, [])[0], language);
+
+  it('makes running jobs ok only after a real job', () => {
+    const level = (...results) => userActivityLevels(observed([tried('job'), ...results]), []).run;
+    expect([level(), level(tried('srun', {place: 'c1'}))]).toEqual(['unknown', 'ok']);
+  });
+
+  it('says that no job could be tried on a full cluster, which is no outage', () => {
+    const input = observed([tried('job'), tried('run', {untried: 'full'})]);
+    expect(judged(input)).toEqual(['info UserCheckNoRoom cluster']);
+    expect(userActivityLevels(input, [])).toMatchObject({submit: 'ok', run: 'unknown'});
+  });
+
+  it('takes a refused login for an outage only if it has passed before', () => {
+    const input = (hasPassed) => observed([broken('login', 'ssh', {hasPassed}), tried('portal')]);
+    expect([true, false].map((each) => [judged(input(each)), userActivityLevels(input(each), []).login])).toEqual([
+      [['critical UserCheckUnexplained server1'], 'critical'],
+      [['info UserCheckRefused cluster'], 'ok'],
+    ]);
+  });
+
+  it('takes a rejected job for an outage once one was accepted, whatever unrelated warning exists', () => {
+    const input = observed([
+      broken('job', 'sbatch', {error: 'allocation failure: Unspecified error', worksForRoot: true}),
+    ]);
+    expect(judged(input, [other('SlurmConfigDrift', 'slurm')])).toEqual(['critical UserCheckUnexplained server1']);
+    expect(textOf(input)).toMatch(/Unspecified error". Stage: sbatch. It works for root.$/);
+    expect(userActivityLevels(input, []).submit).toBe('critical');
+  });
+
+  it('reports only the home if the login and the jobs fail with it', () => {
+    const input = observed([broken('login', 'ssh'), broken('store', 'write'), broken('run', 'write', {place: 'c1'})]);
+    expect(userCheckFindings(input, []).map(({params}) => params.name)).toEqual(['store']);
+  });
+
+  it('does not contrast a failure with a success from before it', () => {
+    const text = (ageSeconds) => textOf(observed([broken('slurm', 'sinfo')], [tried('slurm', {ageSeconds})]));
+    expect([text(5), text(50)].map((each) => each.includes('It works on server2'))).toEqual([true, false]);
+  });
+
+  it('names the slow disk when storing a file is much slower than usual', () => {
+    const slow = tried('store', {stage: 'write', ms: 7000, usualMs: 100});
+    const input = observed([slow, tried('disks')], [tried('disks', {ms: 6500})]);
+    expect(judged(input)).toEqual(['warning UserCheckSlow server1']);
+    expect(textOf(input)).toMatch(/7 s instead of the usual 0.1 s.*disks of server2 take 6500 ms/);
+  });
+
+  it('explains a failure from the files of format 2', () => {
+    const lines = (name) =>
+      readFileSync(new URL(`../compat/user-checks-2/${name}`, import.meta.url), 'utf8')
+        .trim()
+        .split('\n');
+    const [first, second] = parseUserChecks(
+      lines('run')
+        .map((line) => `/run/hpcha-user-checks/run:${line}`)
+        .join('\n'),
+      5000,
+    );
+    const input = observed([{...first, ...parseExplanation(lines('logs/run'), first)}, second]);
+    expect(textOf(input)).toBe(
+      `Batch jobs fail (node001): "${first.error}". Stage: scratch. It works on node002. Changed on node001 since the last success: directory /tmp 1777 root:root → 700 root:root. Log: "slurmd: error: something"`,
+    );
+    expect(textOf(input, 'ko')).toContain('node002에서는 정상입니다');
+  });
+
+  it('leaves no placeholder in a finding that was stored without clues', () => {
+    const params = {effect: 'Slurm commands fail', hosts: 'server1', error: 'odd'};
+    expect(findingText({code: 'UserCheckUnexplained', where: 'server1', params})).toBe(
+      'Slurm commands fail (server1): "odd".',
+    );
+  });
+});
+
 describe('the result files', () => {
   it('of format 1 preserve any error text', () => {
     fc.assert(
@@ -163,7 +241,7 @@ describe('the result files', () => {
     );
   });
 
-  it.each(['store:2 10 0 ', 'store:1 10', 'other:1 10 0 '])('are ignored if they read %j', (line) => {
+  it.each(['store:3 10 0 ', 'store:1 10', 'other:1 10 0 '])('are ignored if they read %j', (line) => {
     expect(parseUserChecks(`/run/hpcha-user-checks/${line}\n`, 20)).toEqual([]);
   });
 });

@@ -19,6 +19,8 @@ export type FindingRecord<Code = string, Input = never> = Message & {
   readonly kind?: 'refusal' | 'notice' | 'drill';
   /** Set by the builders below, for a message that also says what to do. */
   readonly parts?: Readonly<Record<Language, Parts>>;
+  /** The values of placeholders that a finding lacks if an earlier version has stored it. */
+  readonly defaults?: Params;
   /** When it is raised. The reference reads the severities from here: "Warning if …", and before a colon in Korean. */
   readonly rule?: Message;
   /**

@@ -5,8 +5,11 @@ import type {Level} from './level.ts';
 export const userCheckNames = [
   'login',
   'portal',
+  'signin',
   'slurm',
   'job',
+  'run',
+  'srun',
   'nodes',
   'completion',
   'errors',
@@ -26,25 +29,63 @@ export const userChecksDirectory = '/run/hpcha-user-checks';
 /** A single failure can be a failover in progress. */
 export const failuresToConfirm = 2;
 
-/** The slowest check runs every 60 s, and may take 20 s with its diagnosis. */
+/** A stage that is slow this many times in a row is reported. */
+export const slowAttemptsToConfirm = 3;
+
+/** The slowest check runs every 60 s, and its attempt and diagnosis may take another minute. */
 const maxResultAgeSeconds = 150;
 
-export type UserCheckResult = {
-  readonly name: UserCheckName;
-  readonly ageSeconds: number;
+/** Something that differs on a host since the last success. A value is absent if the item did not exist. */
+export type HostChange = {
+  readonly host: string;
+  readonly item: string;
+  readonly before?: string;
+  readonly after?: string;
+};
+
+/** What a controller has collected about a failure. Only root can read it, so it may be empty. */
+export type Explanation = {
+  /** The failing dependencies, and the daemons' lines of that moment. */
+  readonly logs: readonly string[];
+  /** The line of `logs` that is most likely about this failure. */
+  readonly quote?: string;
+  readonly changes?: readonly HostChange[];
+  /** Whether the same stage succeeds for root. It is absent if that was not tried. */
+  readonly worksForRoot?: boolean;
+};
+
+/** The optional fields are absent from results of format 1. */
+export type Outcome = {
   /** The number of failures in a row. It is 0 if the last attempt passed. */
   readonly failures: number;
   readonly error: string;
-  /** The failing dependencies and the daemons' recent error lines. It is empty if they could not be read. */
-  readonly logs: readonly string[];
+  /** The node or the address at which it was tried. Without it, that is the controller itself. */
+  readonly place?: string;
+  /** The part of the check that failed, or else took longest. */
+  readonly stage?: string;
+  readonly ms?: number;
+  /** The usual duration. It is present only while the check is much slower than that. */
+  readonly usualMs?: number;
+  /** For how long it had been failing or slow at the last attempt. */
+  readonly lastedSeconds?: number;
+  /** Whether it has ever passed with the current settings. If not, the site may refuse the probe user on purpose. */
+  readonly hasPassed?: boolean;
+  /** Why no attempt was possible, which is no failure. */
+  readonly untried?: string;
 };
 
-export function isRecent({ageSeconds}: UserCheckResult): boolean {
+export type UserCheckResult = Outcome & Explanation & {readonly name: UserCheckName; readonly ageSeconds: number};
+
+export function isRecent({ageSeconds}: {readonly ageSeconds: number}): boolean {
   return ageSeconds <= maxResultAgeSeconds;
 }
 
 export function hasFailed(result: UserCheckResult): boolean {
   return isRecent(result) && result.failures >= failuresToConfirm;
+}
+
+export function needsExplanation({failures, usualMs}: Outcome): boolean {
+  return failures >= failuresToConfirm || usualMs !== undefined;
 }
 
 export const userActivities = ['login', 'submit', 'run', 'store', 'database'] as const;

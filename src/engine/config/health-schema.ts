@@ -10,7 +10,9 @@ export const healthSchema = z.strictObject({
     .regex(/^[A-Za-z_][\w.@-]{0,63}$/, 'a Unix user name without spaces')
     .refine((name) => name !== 'root', 'an unprivileged user')
     .optional()
-    .describe('Unprivileged Unix account that runs the user checks. Default: nobody.'),
+    .describe(
+      'Existing Unix account that logs in and runs jobs for the user checks. Default: hpcha-probe, which setup creates.',
+    ),
   job_options: z
     .array(z.string().regex(/^--[a-z-]+(=[\w.,:@+/-]+)?$/, 'a long option of sbatch, such as --account=ops'))
     .optional()

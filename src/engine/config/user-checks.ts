@@ -16,12 +16,16 @@ export function dataDirectories({storage}: ClusterConfig, services: ControllerCo
 
 export function userChecksOn(config: ClusterConfig, {hostname, services}: ControllerConfig): readonly UserCheckName[] {
   const hasNodes = slurmNodes(config).length > 0;
+  const skips = (name: UserCheckName): boolean => config.health?.skip?.includes(name) === true;
   const applies: Readonly<Record<UserCheckName, boolean>> = {
     login: true,
     portal: services.web,
+    signin: services.web && !skips('portal'),
     slurm: true,
     errors: true,
     job: hasNodes,
+    run: hasNodes && !skips('job'),
+    srun: hasNodes && !skips('job') && !skips('run'),
     nodes: hasNodes,
     completion: hasNodes,
     accounting: accountingHosts(config).length > 0,
@@ -32,5 +36,5 @@ export function userChecksOn(config: ClusterConfig, {hostname, services}: Contro
     network: true,
     disks: dataDirectories(config, services).length > 0,
   };
-  return userCheckNames.filter((name) => applies[name] && config.health?.skip?.includes(name) !== true);
+  return userCheckNames.filter((name) => applies[name] && !skips(name));
 }

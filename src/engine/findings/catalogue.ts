@@ -31,7 +31,7 @@ export function findingText(
 ): string {
   const message = catalogue[finding.code];
   if (message === undefined) return `${finding.code} ${JSON.stringify(finding.params)}`;
-  return fillPlaceholders(message, language, {host: finding.where, ...finding.params});
+  return fillPlaceholders(message, language, {host: finding.where, ...message.defaults, ...finding.params});
 }
 
 /** The message of a finding in both languages, for use inside another text. */

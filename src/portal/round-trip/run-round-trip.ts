@@ -126,7 +126,7 @@ async function accountOf({account}: RoundTripOptions): Promise<{name: string; ui
   return (await testAccountExists(runCommand)) ? {name, uid, gid: uid} : null;
 }
 
-async function withUsers(
+export async function withUsers(
   settingsFile: string,
   settings: WebSettings,
   io: AdministratorIo,

@@ -3,7 +3,7 @@
 import type {IncomingMessage} from 'node:http';
 import type {RequestOptions} from 'node:https';
 import {isIP} from 'node:net';
-import {type ConnectionOptions, rootCertificates} from 'node:tls';
+import {type ConnectionOptions, createSecureContext, rootCertificates, type SecureContext} from 'node:tls';
 import {HpchaError, isHpchaError} from '../../base/core/error.ts';
 import {httpRequest} from '../../base/system/http-request.ts';
 
@@ -76,8 +76,17 @@ export function tlsOptionsOf({address, port, origin, authority}: Site): Connecti
   const {hostname} = new URL(origin);
   // An IP address is not a valid server name (RFC 6066 §3).
   const named = isIP(hostname.replace(/^\[|\]$/g, '')) === 0 ? {servername: hostname} : {};
+  return {host: address, port, secureContext: contextOf(authority), rejectUnauthorized: false, ...named};
+}
+
+let lastContext: {readonly authority: string; readonly context: SecureContext} | undefined;
+
+/** Parsing the root certificates takes far more CPU time than a request. */
+function contextOf(authority: string): SecureContext {
+  if (lastContext?.authority === authority) return lastContext.context;
   const ca = authority === '' ? [...rootCertificates] : [...rootCertificates, authority];
-  return {host: address, port, ca, rejectUnauthorized: false, ...named};
+  lastContext = {authority, context: createSecureContext({ca})};
+  return lastContext.context;
 }
 
 /** Converts a connection error to an HpchaError. */

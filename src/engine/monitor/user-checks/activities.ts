@@ -17,8 +17,9 @@ import type {Observed} from '../../cluster/service-hosts.ts';
 import {controllersWith} from '../../config/hosts.ts';
 import {userChecksOn} from '../../config/user-checks.ts';
 import {relationsOf} from '../../findings/catalogue.ts';
-import {checkMeanings} from './checks.ts';
-import {isRefusedByPolicy} from './findings.ts';
+import {knownCauseOf} from './causes.ts';
+import {checkMeanings, runsRealJob} from './checks.ts';
+import {isRefusedByPolicy} from './refusals.ts';
 import {type HostResult, resultsOf} from './results.ts';
 
 const requiredServices: Readonly<Record<UserActivity, readonly ServiceId[]>> = {
@@ -34,20 +35,25 @@ export function userActivityLevels(observed: Observed, findings: readonly Findin
   const checked = userCheckNames.filter((name) => resultsOf(observed, name).length > 0);
   if (checked.length === 0) return undefined;
   const problems = findings.filter(({level}) => level !== 'info');
-  const expected = controllersWith(observed.config, 'slurm')
-    .flatMap((controller) => userChecksOn(observed.config, controller))
-    .flatMap((name) => checkMeanings[name].activities);
+  const enabled = controllersWith(observed.config, 'slurm').flatMap((each) => userChecksOn(observed.config, each));
+  // What a site's rules keep the probe user from doing says nothing about its real users.
+  const isRefused = (name: UserCheckName): boolean =>
+    checked.includes(name) && resultsOf(observed, name).every((each) => isRefusedByPolicy(observed, each));
+  const expected = enabled.flatMap((name) =>
+    checkMeanings[name].activities.filter((each) => each === 'run' || !isRefused(name)),
+  );
   const levels = userActivities.flatMap((activity): readonly (readonly [UserActivity, Level])[] => {
     const byFindings = problems
       .filter((finding) => isBlockedBy(activity, finding))
       .map(({level}): Level => (level === 'unknown' ? 'unknown' : 'critical'));
     const byChecks = checked
-      .filter((name) => checkMeanings[name].activities.includes(activity))
-      .map((name) => checkLevel(usableResults(observed, name, problems)));
+      .filter((name) => checkMeanings[name].activities.includes(activity) && !runsRealJob(name) && !isRefused(name))
+      .map((name) => checkLevel(usableResults(observed, name, problems).map((each) => forActivity(activity, each))));
+    const byJobs = activity === 'run' && enabled.includes('run') ? realJobLevels(observed, problems) : [];
     const byImpairments = problems
       .filter(({code}) => relationsOf(code).impairs === activity)
       .map((): Level => 'warning');
-    const all = [...byFindings, ...byImpairments, ...byChecks];
+    const all = [...byFindings, ...byImpairments, ...byChecks, ...byJobs];
     if (all.length > 0) return [[activity, worstLevel(all)]];
     return expected.includes(activity) ? [[activity, 'unknown']] : [];
   });
@@ -64,7 +70,7 @@ function isBlockedBy(activity: UserActivity, finding: Finding): boolean {
   return outageOf !== undefined && requiredServices[activity].includes(outageOf);
 }
 
-/** The portal's check reaches nginx, but does not sign in. */
+/** The last sign-in can be a minute old. */
 function blocksSignIn({code, level, params}: Finding): boolean {
   return code === 'WebServiceNowhere' && level === 'critical' && params['name'] === 'auth';
 }
@@ -74,8 +80,20 @@ function usableResults(observed: Observed, name: UserCheckName, problems: readon
   const lacksMount = ({host}: HostResult): boolean =>
     problems.some(({code, where}) => code === 'GlusterMountMissing' && where === host);
   return resultsOf(observed, name)
-    .filter((each) => isRecent(each) && !isRefusedByPolicy(observed, each))
+    .filter((each) => isRecent(each) && each.untried === undefined && !isRefusedByPolicy(observed, each))
     .map((each) => (name === 'store' && lacksMount(each) ? {...each, failures: failuresToConfirm} : each));
+}
+
+/** Slurm still accepts a job while it has no node for it. */
+function forActivity(activity: UserActivity, result: HostResult): HostResult {
+  const lacksNode = activity === 'submit' && knownCauseOf(result.name, [result])?.id === 'no-node';
+  return lacksNode ? {...result, failures: 0} : result;
+}
+
+/** Running jobs is ok only if a real job has just run. Results of format 1 are from before there were any. */
+function realJobLevels(observed: Observed, problems: readonly Finding[]): readonly Level[] {
+  if (resultsOf(observed, 'job').every(({ms}) => ms === undefined)) return [];
+  return [checkLevel(userCheckNames.filter(runsRealJob).flatMap((name) => usableResults(observed, name, problems)))];
 }
 
 function checkLevel(results: readonly HostResult[]): Level {

@@ -2,7 +2,7 @@
 
 import type {FindingCode} from '../../../base/core/finding.ts';
 import type {Text} from '../../../base/core/message.ts';
-import type {UserCheckName} from '../../../base/core/user-checks.ts';
+import type {UserCheckName, UserCheckResult} from '../../../base/core/user-checks.ts';
 import {t} from '../../../base/text/phrases.ts';
 
 export type KnownCause = {
@@ -11,6 +11,8 @@ export type KnownCause = {
   /** Without it, the cause applies to every check. */
   readonly checks?: readonly UserCheckName[];
   readonly pattern: RegExp;
+  /** It replaces the level of the check, for a cause that may be intended or affect few users. */
+  readonly level?: 'warning';
   readonly cause: () => Text;
   readonly fix: () => Text;
   /** The findings that already name this cause. */
@@ -33,14 +35,14 @@ export const knownCauses: readonly KnownCause[] = [
   },
   {
     id: 'slurm-conf',
-    checks: ['slurm'],
+    checks: ['slurm', 'job'],
     pattern: /Parse error in file \S+ line \d+/,
     cause: () => t('slurm.conf is invalid'),
     fix: () => t('Correct that line before any Slurm daemon restarts.'),
   },
   {
     id: 'munge-socket',
-    checks: ['slurm'],
+    checks: ['slurm', 'job'],
     pattern: /munge: Error: .*/,
     cause: () => t('munge does not work'),
     fix: () => t('Run systemctl restart munge there, which creates its socket again.'),
@@ -95,7 +97,7 @@ export const knownCauses: readonly KnownCause[] = [
   },
   {
     id: 'spank-plugin',
-    checks: ['job'],
+    checks: ['job', 'run', 'srun'],
     pattern: /spank: .*(Failed to load|not found)/,
     cause: () => t('a SPANK plugin cannot be loaded'),
     fix: () => t('Install it, or remove it from plugstack.conf.'),
@@ -193,6 +195,7 @@ export const knownCauses: readonly KnownCause[] = [
     id: 'pam-module',
     checks: ['login'],
     pattern: /requires \S+, which is not installed/,
+    level: 'warning',
     cause: () => t('a PAM module is missing'),
     fix: () => t('Install it, or remove that line.'),
   },
@@ -207,6 +210,7 @@ export const knownCauses: readonly KnownCause[] = [
     id: 'nologin',
     checks: ['login'],
     pattern: /\S+nologin exists/,
+    level: 'warning',
     cause: () => t('logins are disabled'),
     fix: () => t('Delete that file, unless a shutdown is scheduled.'),
   },
@@ -219,14 +223,14 @@ export const knownCauses: readonly KnownCause[] = [
   },
   {
     id: 'quota',
-    checks: ['store'],
+    checks: ['store', 'run', 'srun'],
     pattern: /Disk quota exceeded/,
     cause: () => t('a quota is exhausted'),
     fix: () => t('Delete files, or raise the quota.'),
   },
   {
     id: 'read-only',
-    checks: ['store', 'errors'],
+    checks: ['store', 'errors', 'run', 'srun'],
     pattern: /Read-only file system/,
     cause: () => t('the file system is read-only'),
     fix: () => t('Check the mount options, and the volume option features.read-only.'),
@@ -240,7 +244,7 @@ export const knownCauses: readonly KnownCause[] = [
   },
   {
     id: 'permissions',
-    checks: ['store', 'slurm', 'portal'],
+    checks: ['store', 'slurm', 'portal', 'run', 'srun'],
     pattern: /\bPermission denied/,
     cause: () => t('a file or directory has the wrong permissions'),
     fix: () => t('Check the owner and mode of that path and of its parent directories.'),
@@ -255,3 +259,13 @@ export const knownCauses: readonly KnownCause[] = [
     reportedAs: ['WebProxySilent'],
   },
 ];
+
+export function matchingLine({error, logs}: UserCheckResult, {pattern}: KnownCause): string | undefined {
+  return pattern.test(error) ? error : logs.findLast((line) => pattern.test(line));
+}
+
+export function knownCauseOf(name: UserCheckName, failed: readonly UserCheckResult[]): KnownCause | undefined {
+  return knownCauses.find(
+    (known) => known.checks?.includes(name) !== false && failed.some((each) => matchingLine(each, known) !== undefined),
+  );
+}

@@ -12,10 +12,36 @@ type CheckMeaning = {
   readonly services: readonly [ServiceId, ...ServiceId[]];
   /** A check without activities serves only to find a cause. It is reported only if it finds one. */
   readonly activities: readonly UserActivity[];
+  /** The probe user does it as users do, so a failure is hidden only by a finding that can cause it. */
+  readonly isUsersPath?: true;
 };
 
+const ofRealJobs = {
+  level: 'critical',
+  services: ['slurm', 'glusterfs'],
+  activities: ['run'],
+  isUsersPath: true,
+} as const;
+
+export function runsRealJob(name: UserCheckName): boolean {
+  return name === 'run' || name === 'srun';
+}
+
 export const checkMeanings: Readonly<Record<UserCheckName, CheckMeaning>> = {
-  login: {effect: () => t('Users cannot log in'), level: 'warning', services: ['host'], activities: ['login']},
+  login: {
+    effect: () => t('Users cannot log in'),
+    level: 'critical',
+    services: ['host', 'glusterfs', 'keepalived'],
+    activities: ['login'],
+    isUsersPath: true,
+  },
+  signin: {
+    effect: () => t('Users cannot sign in to the portal'),
+    level: 'critical',
+    services: ['web', 'keepalived', 'mariadb', 'redis'],
+    activities: ['login'],
+    isUsersPath: true,
+  },
   portal: {
     effect: () => t('Users cannot open the portal'),
     level: 'critical',
@@ -23,7 +49,15 @@ export const checkMeanings: Readonly<Record<UserCheckName, CheckMeaning>> = {
     activities: ['login'],
   },
   slurm: {effect: () => t('Slurm commands fail'), level: 'critical', services: ['slurm'], activities: ['submit']},
-  job: {effect: () => t('A new job would not start'), level: 'critical', services: ['slurm'], activities: ['run']},
+  job: {
+    effect: () => t('A new job would not start'),
+    level: 'critical',
+    services: ['slurm'],
+    activities: ['submit', 'run'],
+    isUsersPath: true,
+  },
+  run: {effect: () => t('Batch jobs fail'), ...ofRealJobs},
+  srun: {effect: () => t('Interactive jobs fail'), ...ofRealJobs},
   nodes: {effect: () => t('Compute nodes do not respond'), level: 'critical', services: ['slurm'], activities: []},
   completion: {
     effect: () => t('Jobs do not release their nodes'),
@@ -43,6 +77,7 @@ export const checkMeanings: Readonly<Record<UserCheckName, CheckMeaning>> = {
     level: 'critical',
     services: ['glusterfs', 'host'],
     activities: ['store'],
+    isUsersPath: true,
   },
   database: {
     effect: () => t('Database writes fail'),

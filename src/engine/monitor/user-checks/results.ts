@@ -3,7 +3,7 @@
 import {readingValue} from '../../../base/core/reading.ts';
 import type {HostName} from '../../../base/core/service.ts';
 import {readingOf} from '../../../base/core/snapshot.ts';
-import type {UserCheckName, UserCheckResult} from '../../../base/core/user-checks.ts';
+import {isRecent, type UserCheckName, type UserCheckResult} from '../../../base/core/user-checks.ts';
 import type {Observed} from '../../cluster/service-hosts.ts';
 
 export type HostResult = UserCheckResult & {readonly host: HostName};
@@ -14,4 +14,13 @@ export function resultsOf({snapshot, config}: Observed, name: UserCheckName): re
       .filter((result) => result.name === name)
       .map((result) => ({...result, host})),
   );
+}
+
+/** Where the attempt was made: a node, a VIP, or else the controller itself. */
+export function placeOf({place, host}: HostResult): string {
+  return place ?? host;
+}
+
+export function hasPassedNow(result: HostResult): boolean {
+  return isRecent(result) && result.failures === 0 && result.untried === undefined;
 }
