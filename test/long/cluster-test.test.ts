@@ -30,7 +30,7 @@ async function untilWell(): Promise<Status> {
 
 async function leftOn(host: string): Promise<string> {
   const look =
-    "ls -A /mnt/glusterfs/.hpcha | grep ^test-; mariadb -N -e \"SHOW DATABASES LIKE 'hpcha_test'; SELECT name FROM auth_db.users WHERE name LIKE 'hpcha-test-%'\"; squeue -h -n hpcha-test-server1,hpcha-test-server2,hpcha-test-server3; grep -v ^0 /run/hpcha/vrrp.maint; true";
+    "ls -A /mnt/glusterfs/.hpcha | grep ^test-; mariadb -N -e \"SHOW DATABASES LIKE 'hpcha_test'; SELECT name FROM auth_db.users WHERE name LIKE 'hpcha-test-server%'\"; squeue -h -n hpcha-test-server1,hpcha-test-server2,hpcha-test-server3; grep -v ^0 /run/hpcha/vrrp.maint; true";
   return (await world.lab.ssh(host, look)).stdout.trim();
 }
 

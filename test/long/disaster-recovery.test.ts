@@ -28,7 +28,10 @@ afterAll(() => site.end());
 const everything = async () => [
   ...(await describeDemandingData(site.lab, 'server2')),
   await site.on('node001', `cd ${home}; sha256sum -- *; stat -c '%n %u:%g %a' -- *`),
-  await site.on('node001', "squeue -h -S i -o '%i %j %u %T' | tee /tmp/queue | sha256sum; wc -l </tmp/queue"),
+  await site.on(
+    'node001',
+    "squeue -h -S i -o '%i %j %u %T' | grep -v hpcha-probe | tee /tmp/queue | sha256sum; wc -l </tmp/queue",
+  ),
 ];
 
 it('restores 5,000 queued jobs, the demanding database and files, after a power failure during a prune', async () => {
@@ -36,7 +39,7 @@ it('restores 5,000 queued jobs, the demanding database and files, after a power 
   await site.on('node001', `mkdir ${home}; cd ${home}; head -c 5M /dev/urandom >'[1] 결과'; chown 2001:2001 -- *`);
   const submit = "sbatch -Q -H -J job{} -o /dev/null -D /tmp --mem 10 --wrap 'echo {} >/tmp/ran'";
   await site.on('node001', `seq 5000 | xargs -P 4 -I {} ${submit}`);
-  const lastJob = Number(await site.on('node001', 'squeue -h -S -i -o %i | head -n 1'));
+  const lastJob = Number(await site.on('node001', 'squeue -h -u root -S -i -o %i | head -n 1'));
   const savedUntil = async () => JSON.parse(await site.on('server1', 'cat /run/hpcha-slurm/store.json')).head.nextJobId;
   await expect.poll(savedUntil, {timeout: 60_000, interval: 1000}).toBeGreaterThan(lastJob);
   const before = await everything();

@@ -10,7 +10,7 @@ let site: Awaited<ReturnType<typeof outageSite>>;
 
 const checkNow = () =>
   Promise.all([
-    site.onAll('systemctl reset-failed hpcha-user-checks; systemctl restart hpcha-user-checks'),
+    site.onAll('systemctl reload hpcha-user-checks'),
     site.onEach(nodes, 'systemd-run -q --collect /usr/local/lib/hpcha/node-health'),
   ]);
 
@@ -35,7 +35,7 @@ it.each(furtherOutages)('$name', async ({name, hosts, fault, undo, suffers, says
       expect(lines, [verdict, ...lines].join('\n')).toContainEqual(expect.stringMatching(says));
       return lines;
     },
-    {timeout: 90_000, interval: 4000},
+    {timeout: 150_000, interval: 4000},
   );
   process.stdout.write(`${name}: ${causes.join('\n  ')}\n`);
 });

@@ -21,7 +21,7 @@ let site: OwnLab;
 const address = (network, octet) => `${site.net.replace('10.77.', networks[network].prefix)}.${octet}`;
 const vips = () => [address('management', 100), address('public', 100)];
 /** Slurm does not save a cancellation immediately, so a test job may return after a failover. */
-const jobs = () => site.on('node001', "squeue -h -S i -o '%i %j %T' | grep -v wrap");
+const jobs = () => site.on('node001', "squeue -h -S i -o '%i %j %T' | grep -v -e wrap -e hpcha-probe");
 
 /** Runs a command on a host without using the network. */
 async function inside(host, ...argv) {

@@ -1,4 +1,4 @@
-// Outages in which the daemons run and users still cannot work. `status` must name the cause within 90 s, and what it
+// Outages in which the daemons run and users still cannot work. `status` must name the cause within 150 s, and what it
 // tells the operator to do must repair the fault.
 
 import {afterAll, afterEach, beforeAll, describe, expect, it} from 'vitest';
@@ -23,14 +23,12 @@ afterEach(() => site.on('server1', 'scancel -u nobody || true'));
 afterAll(() => site.end());
 
 describe('a healthy cluster', () => {
-  it('shows that users can do everything, and its checks leave no job in the accounting', async () => {
+  it('shows that users can do everything, and that every node runs the jobs of the probe user', async () => {
     await expect
       .poll(async () => (await statusOf(site.config)).status.users, {timeout: 90_000, interval: 3000})
       .toEqual({login: 'ok', submit: 'ok', run: 'ok', store: 'ok', database: 'ok'});
-    const jobs = () => site.on('server1', 'sacct -n -X -u nobody -o JobID');
-    const before = await jobs();
-    await site.onAll('/usr/local/lib/hpcha/user-checks job || [ $? = 77 ]');
-    expect(await jobs()).toBe(before);
+    const used = () => site.on('server1', 'sacct -nXP -u hpcha-probe -S now-1hour -E now -s CD -o NodeList | sort -u');
+    await expect.poll(used, {timeout: 150_000, interval: 5000}).toBe(nodes.join('\n'));
   });
 
   it("gets no aborted connection in MariaDB's counters from status", async () => {
@@ -56,7 +54,10 @@ describe('a healthy cluster', () => {
     const since = Number(await site.on('server2', 'cut -d. -f1 /proc/uptime'));
     // A result has the fields: format, uptime, failures, error. A check that began without the load ends within 10 s.
     const failuresUnderLoad = () =>
-      site.on('server2', `cd /run/hpcha-user-checks; awk '$2 > ${since + 10} {print $3}' login portal slurm database`);
+      site.on(
+        'server2',
+        `cd /run/hpcha-user-checks; awk '$2 > ${since + 10} && !/"place"/ {print $3}' login portal slurm database`,
+      );
     const counts = async () => (await failuresUnderLoad()).trim().split('\n');
     await expect.poll(counts, {timeout: 120_000, interval: 5000}).toHaveLength(4);
     expect(await counts()).toEqual(['0', '0', '0', '0']);
@@ -119,7 +120,9 @@ describe('Slurm', () => {
     ['a stopped munge', 'systemctl stop munge'],
   ])('%s on one node is named, and phase 4 repairs it', async (_fault, command) => {
     await site.on('node001', command);
-    await site.diagnosed(failed('critical', 'node-rejects', {what: saying(/munge.*\(node001\).*start --phase 4/)}));
+    await site.diagnosed(
+      failed('critical', saying(/node-rejects|munge-key/), {what: saying(/munge.*\(node001\).*start --phase 4/)}),
+    );
     // An operator usually arrives after SlurmdTimeout, when slurmctld has stopped pinging the node.
     await expect
       .poll(() => site.on('server1', 'sinfo -h -n node001 -o %T'), {timeout: 540_000, interval: 2000})

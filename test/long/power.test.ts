@@ -139,7 +139,7 @@ it('takes the whole site down and up with one command each, and keeps the queue'
   await slurm('for n in $(seq 50); do sbatch -H -J kept -o /dev/null --wrap "echo $n"; done');
   await slurm('sbatch -J running -o /dev/null --wrap "sleep 900"');
   await expect.poll(() => slurm('squeue -h -n running -o %T'), soon).toBe('RUNNING');
-  const queue = () => slurm('squeue -h -S i -o "%i %j"');
+  const queue = () => slurm('squeue -h -S i -o "%i %j" | grep -v hpcha-probe');
   const before = await queue();
   await site.run('stop --service slurm');
   expect(await refusal('power off --all')).toEqual(['PowerJobsWithoutSlurm']);

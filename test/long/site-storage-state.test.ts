@@ -18,7 +18,7 @@ import {
 const expectedProblems = ['NoTolerance', 'RedisSentinelLayout', 'RedisUnboundedLoss', 'RestartPending'];
 
 /** Slurm saves every 5 s, so the test job that a move has just cancelled may return after a power failure. */
-const listJobs = "squeue -h -S i -o '%i %j %T' | grep -v hpcha-takeover";
+const listJobs = "squeue -h -S i -o '%i %j %T' | grep -v -e hpcha-takeover -e hpcha-probe";
 
 let site: OwnLab;
 let before: string;

@@ -41,7 +41,8 @@ beforeAll(async () => {
   const files = {
     'prolog.sh': '\uFEFF#!/bin/sh\r\necho $SLURM_JOB_USER >/run/prolog\r\n',
     'topology.conf': 'SwitchName=s1 Nodes=node001',
-    'submit.lua': `function slurm_job_submit(job)
+    'submit.lua': `function slurm_job_submit(job, _, uid)
+  if uid == 61101 then slurm.log_error('no project'); return slurm.ERROR end
   if job.name == 'breaks-lua' then error('a bug of the site') end
   return slurm.SUCCESS
 end
@@ -158,11 +159,17 @@ it("does not blame the refusal of the test job on an error of somebody else's jo
   const active = await activeController();
   await asKim('sbatch --test-only --job-name=breaks-lua --wrap true');
   await site.on(active, "grep -aq 'error: .*a bug of the site' /var/log/slurm/slurmctld.log");
-  // The log is read at every third attempt, and the job may have been submitted during one.
-  const attempts = async () => Number(await site.on(active, `cut -d ' ' -f 3 ${userChecksDirectory}/job`));
-  await expect.poll(attempts, soon).toBeGreaterThan((await attempts()) + 4);
+  // The log is read at every tenth attempt, and the job may have been submitted during one.
+  const attempts = async () =>
+    Number(
+      await site.on(
+        active,
+        `systemctl reload hpcha-user-checks; head -n 1 ${userChecksDirectory}/job | cut -d ' ' -f 3`,
+      ),
+    );
+  await expect.poll(attempts, soon).toBeGreaterThan((await attempts()) + 11);
   expect(await codes()).toContain('UserCheckJobRefused');
-  expect(await site.on(active, `cat ${userChecksDirectory}/logs/job`)).toContain('error: User 65534 not found');
+  expect(await site.on(active, `cat ${userChecksDirectory}/logs/job`)).toContain('no project');
 });
 
 it('keeps what was written into slurm.conf by hand', async () => {

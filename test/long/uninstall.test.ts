@@ -80,11 +80,11 @@ it('without --purge nothing runs afterwards, also after a reboot, and all data i
   await site.calm();
   expect(await site.on('server2', "mariadb -Ne 'SELECT id FROM shop.sold'")).toBe('7');
   expect(await site.on('node001', 'cat /mnt/glusterfs/thesis')).toBe('results');
-  expect(await site.on('server3', 'squeue --noheader --format=%i')).toBe(job);
+  expect(await site.on('server3', 'squeue --noheader --user=root --format=%i')).toBe(job);
 }, 1_200_000);
 
 it('cleans a removed controller while the cluster serves, but only under its own name', async () => {
-  const queue = await site.on('server1', 'squeue --noheader --format=%i');
+  const queue = await site.on('server1', 'squeue --noheader --user=root --format=%i');
   const command = `uninstall server4 --address ${site.net}.104 --purge`;
   expect((await site.attempt(command)).stderr).toContain('server4 is still a member');
   await site.run('node remove server4');
@@ -96,7 +96,7 @@ it('cleans a removed controller while the cluster serves, but only under its own
   expect(await site.on('server4', 'sh', listRunning)).toBe('');
   expect.soft(await differencesFromFresh('server4')).toEqual([]);
   await site.calm();
-  expect([queue, await site.on('server1', 'squeue --noheader --format=%i')]).toEqual([
+  expect([queue, await site.on('server1', 'squeue --noheader --user=root --format=%i')]).toEqual([
     expect.stringMatching(/^\d+$/),
     queue,
   ]);

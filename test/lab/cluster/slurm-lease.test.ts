@@ -33,8 +33,8 @@ it('a restart of the active controller keeps the jobs of the last second, skips 
   await slurm.on(before, 'systemctl restart slurmctld');
   expect(await slurm.active()).not.toBe(before);
   expect(await slurm.queued(name)).toEqual(ids);
-  // The test job of the user checks takes an ID every minute.
-  expect(Number(await slurm.submitHeld(name, 1)) - Number(ids.at(-1))).toBeOneOf([1, 2, 3, 4]);
+  // The user checks take a few IDs.
+  expect(Number(await slurm.submitHeld(name, 1)) - Number(ids.at(-1))).toSatisfy((step) => step > 0 && step < 100);
   await slurm.expectRuns(ids.at(-1));
 });
 

@@ -31,7 +31,10 @@ export const accountsOf = (site: OwnLab) =>
   );
 
 const jobsOf = (site: OwnLab) =>
-  site.on('server1', 'squeue -h -o %i,%T; sacct -nXP -S 2020-01-01 --name=kept -o jobid,state');
+  site.on(
+    'server1',
+    'squeue -h -o %i,%T,%j | sed "/,hpcha-probe$/d; s/,[^,]*$//"; sacct -nXP -S 2020-01-01 --name=kept -o jobid,state',
+  );
 
 export const jobsAndAccountsOf = async (site: OwnLab) => [await jobsOf(site), await accountsOf(site)];
 

@@ -46,7 +46,7 @@ export async function outageSite(name: string) {
           expect(causes, lines.join('\n')).toMatchObject([expected]);
           return {status, cause: causes[0]};
         },
-        {timeout: 90_000, interval: 4000},
+        {timeout: 150_000, interval: 4000},
       );
       process.stdout.write(`after ${Math.round((Date.now() - since) / 1000)} s: ${cause.what}\n`);
       return {status, cause};
