@@ -13,6 +13,7 @@ import {
 import {templateText} from '../../src/assets.ts';
 import {recoveryPeerPort} from '../../src/base/core/galera-recovery.ts';
 import {leasePorts} from '../../src/base/core/slurm-lease.ts';
+import {hostReport} from '../../src/base/core/user-check-settings.ts';
 import {webServices} from '../../src/base/core/web/services.ts';
 import {reviewConfig} from '../../src/engine/config/load.ts';
 import type {ClusterConfig} from '../../src/engine/config/schema.ts';
@@ -95,6 +96,14 @@ export function portsPage(): string {
           'Fencing of a replaced slurmctld. No program listens; the connection attempt itself is the message',
           'Controllers',
           'Compute nodes',
+        ],
+        ['22 (`ssh.port`)', 'TCP', 'Logins of the probe user', 'Controllers', 'Controllers and login nodes'],
+        [
+          String(hostReport.port),
+          'TCP',
+          'Changes and log lines that explain a failed user check',
+          'Controllers',
+          'All hosts',
         ],
         ['Ephemeral', 'TCP', '`srun` input and output', 'Cluster hosts', 'The host that runs `srun`'],
         ['Ephemeral', 'TCP', 'Sessions of portal apps', 'Controllers', 'Compute nodes'],
