@@ -160,6 +160,7 @@ const rooms: Readonly<Record<string, Room>> = {
   system: {rooms: ['core'], types: ['text'], packages: ['execa']},
   bricks: {rooms: ['core', 'cluster'], packages: ['zod']},
   backup: {rooms: ['core'], packages: []},
+  'user-checks': {rooms: ['core', 'portal'], packages: ['zod']},
   peer: {rooms: ['core', 'text', 'config', 'transport', 'portal'], packages: ['zod']},
   'galera-comparison': {
     rooms: ['core', 'text', 'config', 'transport', 'cluster', 'probes', 'peer', 'galera-recovery'],
@@ -283,7 +284,7 @@ function resolved(
 /** The catalogue of findings imports these directories, or what it imports does. */
 const belowCatalogue = ['config', 'transport', 'cluster', 'probes', 'actions', 'doctor'];
 
-const onControllers = ['portal', 'backup', 'bricks', 'peer', 'galera-comparison', 'galera-recovery'];
+const onControllers = ['portal', 'backup', 'bricks', 'peer', 'galera-comparison', 'galera-recovery', 'user-checks'];
 
 function complaint(room: string, rule: Room, one: Import): string | undefined {
   const target = resolved(one);
@@ -499,6 +500,7 @@ describe('the layout', () => {
         'runner/record/follow-journal.ts',
         'runner/stop-reasons.ts',
         'transport/follow.ts',
+        'user-checks/run-user-checks.ts',
       ],
     ],
     ['running a process', /from 'execa'|\b(execFile|execFileSync|execSync|spawnSync)\b/, ['system/run-process.ts']],

@@ -22,7 +22,7 @@ const patterns = {
   signIn: /^src\/portal\/(auth|session)\//,
   alerts: /^src\/portal\/alerts\//,
   portal: /^src\/portal\/|^(src\/(actions|probes)|templates|programs)\/web\//,
-  health: /^(src\/actions|templates|programs)\/health\/|^src\/monitor\/user-checks\//,
+  health: /^(src\/actions|templates|programs)\/health\/|^src\/(monitor\/)?user-checks\//,
   backup: /^(src\/(actions\/archive|backup)|(templates|programs)\/backup)\//,
   members: /^(src\/actions|programs)\/members\/|^src\/cli\/node/,
   upgrade: /^(src\/actions|programs)\/upgrade\//,

@@ -110,6 +110,7 @@ export const coverage: Readonly<Record<string, Coverage>> = {
   variants: {minutes: 8, subjects: ['setup'], also: ['redis', 'galera', 'volume'], parts: 2, rotation: 'platform'},
   'vip-move': {minutes: 4, subjects: ['vip']},
   'virtual-machines': {minutes: 12, subjects: ['hosts'], also: ['slurm', 'lab'], rotation: 'platform'},
+  'user-path-faults': {minutes: 20, subjects: ['health'], also: ['diagnosis']},
   'web-acme': {minutes: 7, subjects: ['portal']},
   'web-browser': {minutes: 7, subjects: ['pages', 'portal']},
   'web-failover': {minutes: 7, subjects: ['portal', 'pages'], also: ['vip', 'redis']},

@@ -57,7 +57,7 @@ it('a failing array is found, read and cancelled, its node is drained, and a nod
   await console.confirm(/type \d+/);
   await console.step(array, new RegExp(`type ${array} +${array}`));
   await console.step('\r', /✔ done/);
-  expect(await site.on('server2', 'squeue -h -t pending,running -o %j')).toBe('other');
+  expect(await site.on('server2', 'squeue -h -t pending,running -o %j | grep -vx hpcha-probe')).toBe('other');
 
   await console.step('\x1b', /\[queue\]/);
   await console.step('N', /› node001/);

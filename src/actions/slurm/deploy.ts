@@ -113,7 +113,7 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   const access = slurmAccess(snapshot, config);
   const pam = pamAdopt(snapshot, config);
   const modules = createModuleTree(config);
-  const checks = userChecks(config);
+  const checks = userChecks(snapshot, config);
   return {
     kind: 'part',
     // The state leaves the stores before slurm.conf changes, and is in its place before any daemon starts.

@@ -33,7 +33,8 @@ export function releaseBlockers(context: ReleaseContext): readonly Finding[] {
     (sum, [state, jobs]) => sum + (states.includes(state.toLowerCase()) ? jobs : 0),
     0,
   );
-  if (count > 0) found.push(criticalFinding('UpgradeJobs', {count, states: states.join()}));
+  // Slurm's count may include the one job of the user checks. The step that closes the queue tells that from a user's.
+  if (count > 1) found.push(criticalFinding('UpgradeJobs', {count, states: states.join()}));
   const next = findDistribution(to)?.versions.slurm;
   const hasOwnPackages = config.nodes.controllers.some(({hostname}) =>
     hasSchedmdSlurm(surveyOf(snapshot, hostname)?.packages ?? {}),

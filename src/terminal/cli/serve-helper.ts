@@ -25,6 +25,7 @@ export const helperProcesses: Readonly<Record<string, (args: readonly string[]) 
   'settle-bricks': async () => (await import('../../controller/bricks/run-brick-helpers.ts')).runSettleBricks(),
   'compare-bricks': async () => (await import('../../controller/bricks/run-brick-helpers.ts')).runCompareBricks(),
   'repair-bricks': async () => (await import('../../controller/bricks/run-repair-helper.ts')).runRepairBricks(),
+  'user-checks': async (args) => (await import('../../controller/user-checks/run-user-checks.ts')).runUserChecks(args),
   'galera-peer': async () => (await import('../../controller/galera-recovery/run-recovery-peer.ts')).runRecoveryPeer(),
 };
 
