@@ -19,7 +19,11 @@ export async function runSetup(io: CliIo, options: CommandOptions): Promise<numb
     options,
     flags,
     rolling: true,
-    planned: async (...given) => (await import('./doctor.ts')).printProblemsBeforeSetup(...given),
+    async planned(session, snapshot, language, plan) {
+      // The hosts were examined for their deployment, and a change should not wait for that again.
+      if (plan.decidedBy['scope'] === 'change') return;
+      await (await import('./doctor.ts')).printProblemsBeforeSetup(session, snapshot, language);
+    },
   });
 }
 

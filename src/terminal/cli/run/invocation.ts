@@ -1,7 +1,7 @@
 // An action as the command line requested it, and its plan.
 
 import type {Language} from '../../../base/core/message.ts';
-import type {PlanResult} from '../../../base/core/plan.ts';
+import type {Plan, PlanResult} from '../../../base/core/plan.ts';
 import type {Snapshot} from '../../../base/core/snapshot.ts';
 import type {ActionRequest} from '../../../engine/operate/plan-action.ts';
 import type {CommandOptions} from '../options.ts';
@@ -18,7 +18,7 @@ export type Invocation = {
   /** Another run follows this one. If this one succeeds, it prints no JSON. */
   readonly prelude?: true;
   /** Runs when there is a plan, before it is shown. */
-  readonly planned?: (session: Session, snapshot: Snapshot, language: Language) => Promise<void>;
+  readonly planned?: (session: Session, snapshot: Snapshot, language: Language, plan: Plan) => Promise<void>;
   /** Local work to do after the plan is confirmed and before it starts. */
   readonly confirmed?: () => Promise<void>;
   /** Additional output for the finished run. */

@@ -45,7 +45,7 @@ export async function planInSession(session: Session, invocation: Invocation, ru
   for (let collected = 0; ; collected += 1) {
     const {answer, snapshot, holders} = await session.plan(invocation.request);
     if (answer.kind === 'refusal') return refused(io, answer, snapshot, invocation);
-    if (answer.kind === 'plan') await invocation.planned?.(session, snapshot, language);
+    if (answer.kind === 'plan') await invocation.planned?.(session, snapshot, language, answer.plan);
     if (invocation.flags.dryRun) return dryRun(session, answer, invocation, language);
     if (answer.kind === 'needs-evidence' && collected === maxEvidenceRuns)
       return undecided(io, answer, invocation, language);
