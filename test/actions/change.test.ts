@@ -204,6 +204,14 @@ describe.each(['server1', 'server2'])('while %s is down', (down) => {
     );
   });
 
+  it('runs no phases concurrently, as a first deployment does', () => {
+    expect(planOf(plan(raiseLimit, {snapshot})).stages.filter(({lane}) => lane !== undefined)).toEqual([]);
+  });
+
+  it('does not wait for its brick when the volume gets a new client', () => {
+    expect(titles(planOf(plan(addNode, {snapshot})))).not.toContain('start offline bricks and self-heal daemons');
+  });
+
   it('writes the same slurm.conf as with all controllers', () => {
     const conf = ({steps}) => steps.flatMap(filesWrittenBy).find(({path}) => path === '/etc/slurm/slurm.conf').content;
     expect(conf(planOf(plan(addNode, {snapshot})))).toEqual(conf(planOf(plan(addNode))));
@@ -247,6 +255,8 @@ describe('node add', () => {
     const added = planOf(plan(addNode, {action, input: {comes: 'node002'}}));
     expect(titles(added, 'node002')).toEqual(expect.arrayContaining(['install packages', 'start slurmd']));
     expect(titles(added, 'node001')).not.toContain('install packages');
+    expect(added.changes.map(String)).toContain('run all steps on node002, with the restarts that they need');
+    expect(String(added.changes.at(-1))).not.toContain('node002');
     expect(titles(added).join('\n')).not.toMatch(unrelated);
   });
 

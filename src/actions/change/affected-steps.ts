@@ -108,14 +108,18 @@ class Effects {
     return operation.kind === 'restart' && this.#certainMarks.has(operation.mark);
   }
 
-  /** A command may read anything that its stage has written, and any file that it names. A unit reads its own files. */
-  mayRequire({operation, stage}: Step): boolean {
+  /**
+   * A command may read any file that it names, and anything that its stage has written. One with preconditions is about
+   * the state of a service instead, and could block the change. A unit reads its own files.
+   */
+  mayRequire({operation, stage, before}: Step): boolean {
     switch (operation.kind) {
       case 'restart':
         return this.#possibleMarks.has(operation.mark);
       case 'exec':
         return (
-          this.#stages.has(stage) || [...operation.argv, ...operation.unless.argv].some((word) => this.#paths.has(word))
+          (this.#stages.has(stage) && before.length === 0) ||
+          [...operation.argv, ...operation.unless.argv].some((word) => this.#paths.has(word))
         );
       case 'unit':
         return [...this.#paths].some((path) => path.split('/').some((name) => isOfUnit(name, operation.unit)));

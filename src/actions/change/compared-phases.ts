@@ -34,7 +34,13 @@ export function comparePhase(phase: Phase, context: Context, revisions: readonly
   const isCausedByChange = real.applied.some(({kind}) => kind === 'part');
   if (obstacles.length === 0 || isCausedByChange) return {...real, obstacles: []};
   const imagined = planOn(withoutServiceOf(phase, snapshot, config));
-  return imagined.wanted.kind === 'part' ? {...imagined, obstacles} : {...real, obstacles: []};
+  if (imagined.wanted.kind === 'refusal') return {...real, obstacles: []};
+  return {phase, wanted: undecided(imagined.wanted), applied: imagined.applied.map(undecided), obstacles};
+}
+
+/** The decision to deploy a service for the first time would let the phases of a running cluster overlap. */
+function undecided(part: PhasePart): PhasePart {
+  return part.kind === 'part' ? {...part, decidedBy: {}} : part;
 }
 
 export function blockersOf(part: PhasePart, overrides: readonly string[]): readonly Finding[] {

@@ -142,13 +142,21 @@ function buildPlan(context: ChangeContext, wanted: Deployment, affected: Affecte
   const byStage = Map.groupBy(withReferenceCopies(affected.steps.filter(isPossible), config), ({stage}) => stage);
   const stages = wanted.stages.filter(({id}) => byStage.has(id));
   const changing = [...affected.changing].filter(isPossible);
+  const known = new Set(context.applied.flatMap(({hosts}) => hosts));
+  const unknown = new Set(covers.filter((host) => !known.has(host)));
   return {
     action: 'setup',
     title: t('change {cluster}', {cluster: config.cluster.name}),
     ...planBasics(config, changing, overrides),
     stages,
     steps: stages.flatMap(({id}) => byStage.get(id) ?? []),
-    changes: [...changesOf(context), describeRestarts(changing)],
+    changes: [
+      ...changesOf(context),
+      ...(unknown.size === 0
+        ? []
+        : [t('run all steps on {hosts}, with the restarts that they need', {hosts: compressHostlist([...unknown])})]),
+      describeRestarts(changing.filter(({on}) => !unknown.has(on))),
+    ],
     notes: sortFindings(notes),
     covers,
     ...(down.length > 0 && {unreached: down}),

@@ -13,6 +13,7 @@ export const actionsMembersPhrases = definePhrases(() => ({
   'unset or disable {setting}': '{setting} 설정 해제',
   'change the secret {setting}': '비밀 값 {setting} 변경',
   'install the edited {path}': '수정된 {path} 설치',
+  'run all steps on {hosts}, with the restarts that they need': '{hosts}에서는 필요한 재시작을 포함하여 모든 스텝 실행',
   'restart nothing': '재시작하는 서비스 없음',
   'restart the services {units}': '서비스 재시작: {units}',
   'check all settings, and repair what differs': '모든 설정을 확인하고 다른 부분을 복구',
