@@ -15,7 +15,7 @@ it.each([
   ['slurm-job', {job: 12, mode: 'limit', memory: '2G'}, {job: '12', mode: 'limit', memory: '2048'}],
   ['slurm-job', {job: '12', mode: 'hold', memory: 'much'}, {job: '12', mode: 'hold'}],
   ['uninstall', {host: ''}, {host: '', purge: false}],
-  ['upgrade', {to: '13'}, {to: 'trixie', emptyQueue: false}],
+  ['upgrade', {to: '13'}, {to: 'trixie', emptyQueue: false, reboot: false, ifNeeded: false}],
 ] as const)('%s reads %j as %j', (id, given, parsed) => {
   expect(parse(id, given)).toEqual(parsed);
 });

@@ -14,11 +14,13 @@ import {timeouts} from '../timeouts.ts';
 import {hasUsableBmc, powerOf} from './host-power.ts';
 
 /** A server with much memory spends ten minutes in its firmware. */
-const bootTimeoutMs = 900_000;
+export const bootTimeoutMs = 900_000;
 const shutdownTimeoutMs = 600_000;
 const shutdownUnit = 'hpcha-poweroff';
 /** The step must be verified before ssh closes. On this program's own host, the whole run must finish first. */
 const shutdownDelaySeconds = {other: 10, own: 60};
+
+export const hasBooted = check('command-succeeds', {argv: shellProgram('host/has-booted')});
 
 export function switchPower(state: PowerState, hosts: readonly HostName[]): PlanFragment {
   const title = state === 'on' ? t('power on') : t('cut the power');
@@ -33,7 +35,6 @@ export function switchPower(state: PowerState, hosts: readonly HostName[]): Plan
 
 export function awaitBoot(hosts: readonly HostName[], runsSlurmd: ReadonlySet<HostName>): PlanFragment {
   const title = t('wait for the boot');
-  const hasBooted = check('command-succeeds', {argv: shellProgram('host/has-booted')});
   const booted = (host: HostName): Check =>
     runsSlurmd.has(host) ? check('unit-active', {unit: 'slurmd.service'}) : hasBooted;
   return stageFragment(
@@ -81,6 +82,7 @@ function shutdownStep(on: HostName, seconds: number): HostStep {
   };
 }
 
-function waitStep(on: HostName, title: Text, until: Check, timeoutMs: number): HostStep {
+/** Unlike `waitOnly`, its operation needs no connection to the host. */
+export function waitStep(on: HostName, title: Text, until: Check, timeoutMs: number): HostStep {
   return {on, title, operation: {kind: 'power', state: 'unchanged'}, after: [until], timeoutMs};
 }

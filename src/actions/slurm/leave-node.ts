@@ -19,7 +19,7 @@ export const leaveNodeStage: Stage = {
   mode: 'rolling',
 };
 
-const maintenanceReason = 'maintenance of the controller';
+export const maintenanceReason = 'maintenance of the controller';
 
 /** If jobs run longer than this, the operator must drain the node beforehand. */
 const jobWaitSeconds = 600;

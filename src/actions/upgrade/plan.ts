@@ -3,21 +3,27 @@
 
 import type {PlanResult} from '../../base/core/plan.ts';
 import {t} from '../../base/text/phrases.ts';
-import type {ActionContext} from '../action.ts';
 import {inputError} from '../input-validation.ts';
 import {platformRefusals} from '../platform-findings.ts';
 import {unfinishedWorkBlockers} from '../progress-markers.ts';
 import {localPackageFindings, withLocalSource} from '../software/local-packages.ts';
+import type {UpgradeContext} from './input.ts';
 import {planRelease} from './release.ts';
-import {planRollingUpgrade, type UpgradeInput} from './rolling.ts';
+import {planRollingUpgrade} from './rolling.ts';
 
-export function planUpgrade(context: ActionContext<UpgradeInput>): PlanResult {
+export function planUpgrade(context: UpgradeContext): PlanResult {
   const {
     snapshot,
     config,
-    input: {to, emptyQueue},
+    input: {to, emptyQueue, reboot, ifNeeded},
   } = context;
   if (to === undefined && emptyQueue) throw inputError('upgrade', t('--{flag} is required', {flag: 'to'}));
+  if (to !== undefined && (reboot || ifNeeded))
+    throw inputError(
+      'upgrade',
+      t('--reboot and --if-needed cannot be combined with --to'),
+      t('run hpcha-tui upgrade --reboot after the release upgrade'),
+    );
   const mark = `upgrade${to === undefined ? '' : `+to_${to}`}${emptyQueue ? '+empty-queue' : ''}`;
   const findings = [
     ...platformRefusals(snapshot, config, []),

@@ -33,7 +33,7 @@ export function planStartOnNewRelease(context: ReleaseContext, hosts: readonly H
         title: t('start {cluster} on {to}', {cluster: config.cluster.name, to: input.to}),
         danger: 'destructive',
         mayLose: t(
-          'The services convert their data to the new formats. Afterwards, to load the new kernel, put each controller into maintenance and reboot it, one at a time. Reboot the compute nodes too: GPU jobs fail until a new driver is loaded.',
+          'The services convert their data to the new formats. Afterwards, run upgrade --reboot to load the new kernel. GPU jobs fail until a new driver is loaded.',
         ),
       },
       context,

@@ -1,13 +1,16 @@
 // Steps that package upgrades and release upgrades share.
 
 import type {PackageOperation} from '../../base/core/operation.ts';
+import type {Plan} from '../../base/core/plan.ts';
 import type {HostName} from '../../base/core/service.ts';
 import {t} from '../../base/text/phrases.ts';
+import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {ActionContext} from '../action.ts';
 import {planClusterBackup} from '../archive/backup.ts';
 import {runAlways, shellProgram, verifyCommand} from '../command-operations.ts';
 import {backupTimeoutMs} from '../mariadb/backup-steps.ts';
-import {noStages, type PlanFragment} from '../plan-fragment.ts';
+import {noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
+import {runOnce} from '../progress-markers.ts';
 import type {StepSpec} from '../step.ts';
 import {timeouts} from '../timeouts.ts';
 
@@ -48,4 +51,18 @@ function upgradeStep(on: HostName, operation: PackageOperation): UpgradeStep {
 export function backUpCluster(context: ActionContext<object>): PlanFragment {
   const backup = planClusterBackup({...context, input: {}});
   return backup.kind === 'plan' ? backup.plan : noStages;
+}
+
+export function recordProgress(marker: string, hosts: readonly HostName[]): PlanFragment {
+  const title = t('record the progress');
+  return stageFragment(
+    `upgrade-${marker}`,
+    title,
+    hosts.map((on) => ({on, title, operation: runOnce(marker)})),
+  );
+}
+
+/** What all runs of a package upgrade share, so that one confirmation covers them. */
+export function planFields({cluster}: ClusterConfig): Pick<Plan, 'action' | 'danger' | 'target'> {
+  return {action: 'upgrade', danger: 'disruptive', target: cluster.name};
 }

@@ -19,6 +19,12 @@ const choice = (name: string, en: string, ko: string, choices: readonly string[]
   required: true,
   choices,
 });
+const flag = (name: string, en: string, ko: string): ActionField => ({
+  name,
+  kind: 'flag',
+  title: {en, ko},
+  required: false,
+});
 
 const hosts = text('hosts', 'hosts, such as node[001-008]', '호스트, 예: node[001-008]');
 const userName = text('name', 'user name', '사용자 이름');
@@ -82,7 +88,11 @@ export function terminalForms(secrets: readonly string[]): readonly ActionForm[]
       positional: ['host'],
     }),
     form('node remove', 'destructive', [hosts], {positional: ['hosts']}),
-    form('upgrade', 'disruptive', [text('to', 'next release of the distribution', '배포판의 다음 릴리스', false)]),
+    form('upgrade', 'disruptive', [
+      flag('reboot', 'reboot the hosts in turn', '호스트를 차례로 재부팅'),
+      flag('ifNeeded', 'only the hosts that need it', '필요한 호스트만'),
+      text('to', 'next release of the distribution', '배포판의 다음 릴리스', false),
+    ]),
     form('rotate', 'disruptive', [choice('secret', 'secret to replace', '교체할 비밀 값', secrets)], {
       positional: ['secret'],
     }),

@@ -8,16 +8,9 @@ import {flagForField} from '../../base/core/action-form.ts';
 import {forms} from '../../base/text/action-forms.ts';
 import type {CliIo} from './io.ts';
 import type {Bind, CommandOptions} from './options.ts';
-import type {Invocation} from './run/invocation.ts';
 import {addRunFlags, runFlags} from './run/run-flags.ts';
 
-async function runAction(
-  io: CliIo,
-  options: CommandOptions,
-  action: string,
-  input: ActionInput,
-  output: Pick<Invocation, 'planned'> = {},
-): Promise<number> {
+async function runAction(io: CliIo, options: CommandOptions, action: string, input: ActionInput): Promise<number> {
   const {planAndRun} = await import('./run/plan-and-run.ts');
   const flags = runFlags(options);
   return planAndRun(io, {
@@ -25,18 +18,7 @@ async function runAction(
     options,
     flags,
     rolling: false,
-    ...output,
   });
-}
-
-async function runUpgrade(io: CliIo, options: CommandOptions): Promise<number> {
-  const {to} = options;
-  const input = {emptyQueue: options['emptyQueue'] === true, ...(typeof to === 'string' && {to})};
-  // The packages of the next release are not known before the run has fetched its lists.
-  if (typeof to === 'string' || options.json || !runFlags(options).dryRun)
-    return runAction(io, options, 'upgrade', input);
-  const {printPendingPackages} = await import('./upgrade-preview.ts');
-  return runAction(io, options, 'upgrade', input, {planned: printPendingPackages});
 }
 
 async function runBackupList(io: CliIo, options: CommandOptions, input: ActionInput): Promise<number> {
@@ -59,7 +41,10 @@ function addLifecycleCommands(program: Command, bind: Bind): void {
     bind(addRunFlags(command), async (io, options, [hosts = '']) =>
       (await import('./node.ts')).runNode(io, options, verb, hosts),
     );
-  bind(addRunFlags(program.command('upgrade')).option('--to <release>').option('--empty-queue'), runUpgrade);
+  const upgrade = addRunFlags(program.command('upgrade')).option('--reboot').option('--if-needed');
+  bind(upgrade.option('--to <release>').option('--empty-queue'), async (io, options) =>
+    (await import('./upgrade.ts')).runUpgrade(io, options),
+  );
   bind(addRunFlags(program.command('rotate <secret>').option('--from-config')), async (io, options, [secret = '']) =>
     (await import('./rotate.ts')).runRotate(io, options, secret),
   );
