@@ -19,6 +19,7 @@ import {networkFindings} from './judge-networks.ts';
 import {portGuardFindings, safeguardFindings} from './judge-safeguards.ts';
 import {singleServerFindings, siteMountFindings} from './judge-site-mounts.ts';
 import {unitFindings} from './judge-units.ts';
+import {updateFindings} from './judge-updates.ts';
 
 export function judgeHost(input: JudgeInput): ServiceJudgement {
   const cells: Record<HostName, Cell> = {};
@@ -27,6 +28,7 @@ export function judgeHost(input: JudgeInput): ServiceJudgement {
     ...clockFindings(input),
     ...backupFindings(input),
     ...safeguardFindings(input),
+    ...updateFindings(input),
     ...singleServerFindings(input.config),
   ];
   for (const {hostname} of input.config.nodes.controllers) {

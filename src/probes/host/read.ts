@@ -26,6 +26,7 @@ import {
 import {parseHostFiles} from './parse-system-files.ts';
 import {readNetworkPaths} from './read-network-paths.ts';
 import {querySiteMount, withMountTable} from './read-site-mounts.ts';
+import {parseUpdateSummary, updateSummaryCommand} from './read-updates.ts';
 import {parseUserChecks, withLogs} from './read-user-checks.ts';
 
 export const hostProbe: PerHostProbeDefinition<'host'> = {
@@ -58,8 +59,10 @@ async function readHost(reader: HostReader, config: ClusterConfig, signal: Abort
   const units = parseUnitShow(shown, catalogue.managedUnits, reader.host);
   const checked = requiredOutput(results, catalogue.userChecksCommand, reader.host).stdout;
   const userChecks = await withLogs(parseUserChecks(checked, files.uptimeSeconds), reader, signal);
+  const updates = parseUpdateSummary(requiredOutput(results, updateSummaryCommand, reader.host).stdout);
   return {
     ...files,
+    ...(updates && {updates}),
     ...(userChecks.length === 0 ? {} : {userChecks}),
     disks: parseDisks(
       requiredOutput(results, catalogue.hostDisksCommand(config), reader.host).stdout,

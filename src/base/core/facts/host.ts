@@ -5,6 +5,7 @@ import type {Text} from '../message.ts';
 import type {PlannedChange} from '../planned-change.ts';
 import type {HostName} from '../service.ts';
 import type {UserCheckResult} from '../user-checks.ts';
+import type {UpdateFacts} from './updates.ts';
 
 /** The result of logging in to a host: the user and the round-trip time. */
 export type ReachFacts = {
@@ -87,6 +88,8 @@ export type HostFacts = {
   readonly backupResults?: readonly BackupResult[];
   /** The unit of hpcha-tui's firewall is active, but its nftables table is not loaded. */
   readonly firewallFlushed?: true;
+  /** It is absent if this controller does not collect them. */
+  readonly updates?: UpdateFacts;
   /** No nftables table of the port guard is loaded. */
   readonly portGuardMissing?: true;
   /** It is absent if the user checks do not run on this host. */

@@ -77,7 +77,15 @@ export const commandGroups: readonly CommandGroup[] = [
   },
   {
     title: {en: 'Maintenance', ko: '유지보수'},
-    commands: commandsOf(maintenanceActions, ['can-stop', 'maintenance', 'power', 'node', 'upgrade', 'rotate']),
+    commands: commandsOf(maintenanceActions, [
+      'can-stop',
+      'maintenance',
+      'power',
+      'node',
+      'updates',
+      'upgrade',
+      'rotate',
+    ]),
   },
   {title: {en: 'Switchover', ko: '서비스 전환'}, commands: commandsOf(switchoverActions)},
   {title: {en: 'Repair', ko: '복구'}, commands: commandsOf(repairActions)},

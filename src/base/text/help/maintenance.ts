@@ -73,6 +73,14 @@ export const maintenanceHelp: HelpTable = {
     inputs: {hosts: {en: 'host name, or a range of compute nodes', ko: '호스트 이름 또는 계산 노드 범위'}},
     examples: ['node remove server4 --dry-run'],
   },
+  updates: {
+    summary: {en: 'list pending updates and reboots', ko: '미적용 업데이트와 필요한 재부팅 표시'},
+    description: {
+      en: 'List the pending updates of all hosts, the security updates among them, and why a host needs a reboot. Hosts with the same result share a line.',
+      ko: '모든 호스트의 미적용 업데이트와 그중 보안 업데이트, 재부팅이 필요한 이유를 표시합니다. 결과가 같은 호스트는 한 줄로 묶습니다.',
+    },
+    examples: ['updates', 'updates --json'],
+  },
   upgrade: {
     summary: {en: 'upgrade packages or the operating system release', ko: '패키지 또는 운영체제 릴리스 업그레이드'},
     description: {
@@ -80,13 +88,21 @@ export const maintenanceHelp: HelpTable = {
       ko: '컨트롤러를 한 대씩, 이어서 계산 노드의 패키지를 업그레이드합니다. --to를 지정하면 운영체제를 다음 릴리스로 올리며, 그동안 모든 서비스가 중지됩니다.',
     },
     inputs: {
+      '--reboot': {
+        en: 'also reboot every host in turn; a compute node reboots when its jobs have finished',
+        ko: '모든 호스트를 차례로 재부팅(계산 노드는 작업이 끝난 뒤 재부팅)',
+      },
+      '--if-needed': {
+        en: 'skip the controllers that are up to date, and reboot only the hosts that need it',
+        ko: '최신 상태인 컨트롤러는 건너뛰고, 필요한 호스트만 재부팅',
+      },
       '--to': {en: 'next release of the distribution', ko: '배포판의 다음 릴리스'},
       '--empty-queue': {
         en: 'if the new Slurm cannot read the old state: keep the accounts, export the job history and start with an empty queue',
         ko: '새 Slurm이 이전 상태를 읽지 못할 때: 어카운트는 유지하고 작업 이력은 내보낸 뒤 빈 큐로 시작',
       },
     },
-    examples: ['upgrade --dry-run', 'upgrade --to 13'],
+    examples: ['upgrade --dry-run', 'upgrade --reboot --if-needed', 'upgrade --to 13'],
   },
   rotate: {
     summary: {en: 'replace passwords and keys while the cluster runs', ko: '운영 중에 비밀번호와 키를 교체'},
