@@ -79,6 +79,7 @@ export const coverage: Readonly<Record<string, Coverage>> = {
   'redis-cluster': {minutes: 4, subjects: ['redis']},
   'release-upgrade': {minutes: 8, subjects: ['setup'], also: ['supervisor', 'volume', 'galera', 'hosts', 'vip']},
   'restore-parts': {minutes: 14, subjects: ['backup']},
+  'rolling-reboot': {minutes: 8, subjects: ['upgrade'], also: ['lab']},
   rotate: {minutes: 22, subjects: ['rotate']},
   'second-factor-database': {minutes: 1, subjects: ['signIn']},
   'sign-in-providers': {minutes: 1, subjects: ['signIn']},

@@ -166,6 +166,7 @@ const newer: ReadonlySet<string> = new Set([
   'slurm-drains',
   'slurm-open-records',
   'slurm-settings',
+  'update-summary',
   'user-checks',
   'web-authority',
 ]);

@@ -16,6 +16,7 @@ import {accountStep, accountsBeforePackages} from '../slurm/deploy-accounts.ts';
 import {mungeHosts} from '../slurm/deploy-munge.ts';
 import {localPackageFindings, localSourceSteps} from '../software/local-packages.ts';
 import {step} from '../step.ts';
+import {updateReportSteps} from '../upgrade/deploy-update-report.ts';
 import {automaticUpdateSteps} from './deploy-automatic-updates.ts';
 import {directorySteps, logSteps} from './deploy-directories.ts';
 import {firewallSteps} from './deploy-firewall.ts';
@@ -95,6 +96,7 @@ function hostSteps(host: HostName, snapshot: Snapshot, config: ClusterConfig): r
     ...firewallSteps(stage.id, host, config, {cloudInit}),
     ...stampSteps(stage.id, host, config, {cloudInit}),
     ...automaticUpdateSteps(stage.id, host),
+    ...updateReportSteps(stage.id, host, config),
     ...limitSteps(stage.id, host, container),
     ...(controller ? tcpTimeoutSteps(stage.id, host) : []),
     ...(controller ? logSteps(stage.id, host) : []),

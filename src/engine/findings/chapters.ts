@@ -26,6 +26,7 @@ import {glusterMemberRecords} from '../../probes/glusterfs/member.findings.ts';
 import {glusterRepairRecords} from '../../probes/glusterfs/repair.findings.ts';
 import {glusterVolumeRecords} from '../../probes/glusterfs/volume.findings.ts';
 import {hostResourceRecords} from '../../probes/host/resources.findings.ts';
+import {updateRecords} from '../../probes/host/updates.findings.ts';
 import {hostUpkeepRecords} from '../../probes/host/upkeep.findings.ts';
 import {keepalivedRecords} from '../../probes/keepalived/daemon.findings.ts';
 import {vipRecords} from '../../probes/keepalived/ownership.findings.ts';
@@ -43,7 +44,13 @@ import {webRecords} from '../../probes/web/services.findings.ts';
 import {doctorRecords} from '../../terminal/doctor/doctor.findings.ts';
 
 export const chapters = {
-  controllers: {...controllerRecords, ...hostResourceRecords, ...hostUpkeepRecords, ...clusterRecords},
+  controllers: {
+    ...controllerRecords,
+    ...hostResourceRecords,
+    ...hostUpkeepRecords,
+    ...updateRecords,
+    ...clusterRecords,
+  },
   glusterfs: {...glusterVolumeRecords, ...glusterRepairRecords, ...glusterMemberRecords, ...glusterOperationRecords},
   mariadb: {
     ...galeraClusterRecords,

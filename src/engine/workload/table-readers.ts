@@ -5,6 +5,7 @@ import type {TableTopic} from '../../base/text/table-pages.ts';
 import {readLicenseTable} from './read-license-table.ts';
 import {readSoftware} from './read-software.ts';
 import {readPartitionTable, readQosTable, readReservationTable, readShareTable} from './read-tables.ts';
+import {readUpdates} from './read-updates.ts';
 import {readUsers} from './read-users.ts';
 import {onAnyController, requireAccounting, type SlurmClient, type WorkloadSource} from './slurm-client.ts';
 
@@ -31,4 +32,5 @@ export const tableReaders: Readonly<Record<TableTopic, TableReader>> = {
   licenses: fromSlurm(readLicenseTable),
   software: readSoftware,
   users: readUsers,
+  updates: readUpdates,
 };
