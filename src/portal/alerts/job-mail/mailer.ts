@@ -93,7 +93,7 @@ export class JobMailer {
     const {settings, password, now, log} = this.#deps;
     const to = [...first.recipients];
     const message = {...composeJobMail(events, figures, settings), id: `${first.file}.${events.length}`};
-    const about = `${events.length} events of ${ownerOf(first)} to ${to.join()}`;
+    const about = `${ownerOf(first)} to ${to.join()}: ${events.length === 1 ? first.subject : `${events.length} events`}`;
     try {
       const channel = {type: 'email', ...settings.server, to} as const;
       const {refused} = await sendMail(channel, password, {...message, sender: settings.host}, {});

@@ -14,6 +14,8 @@ const pauseMs = 10_000;
 const sacctTimeoutMs = 30_000;
 
 export async function runJobMail(): Promise<number> {
+  // A mail server may take minutes to respond. The mail stays queued, so a stop need not wait for that.
+  process.once('SIGTERM', () => process.exit(0));
   const settings = jobMailSettingsSchema.parse(JSON.parse(await readFile(jobMailPaths.settings, 'utf8')));
   const log = (line: string): void => void process.stderr.write(`${line}\n`);
   await trustCertificates(settings.caFile).catch((thrown: unknown) => log(messageOf(thrown)));
