@@ -76,6 +76,7 @@ export const coverage: Readonly<Record<string, Coverage>> = {
   people: {minutes: 8, subjects: ['people'], also: ['signIn', 'slurm']},
   posture: {minutes: 3, subjects: ['diagnosis']},
   power: {minutes: 13, subjects: ['power']},
+  'real-users': {minutes: 5, subjects: ['health'], also: ['diagnosis']},
   'redis-cluster': {minutes: 4, subjects: ['redis']},
   'release-upgrade': {minutes: 8, subjects: ['setup'], also: ['supervisor', 'volume', 'galera', 'hosts', 'vip']},
   'restore-parts': {minutes: 14, subjects: ['backup']},

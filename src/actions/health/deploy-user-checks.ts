@@ -2,6 +2,7 @@
 // which it explains a failure.
 
 import {posix} from 'node:path';
+import {programText} from '../../assets.ts';
 import {executablePath} from '../../base/core/executable-path.ts';
 import type {HostName} from '../../base/core/service.ts';
 import type {Snapshot} from '../../base/core/snapshot.ts';
@@ -74,6 +75,7 @@ function hostReportFiles(config: ClusterConfig): readonly RootFile[] {
   const homes = homesDirectory(config);
   const program = render('health/host-report.sh', {
     controllers: controllerAddresses(config),
+    peopleFunction: programText('health/people.sh'),
     user: probeUserName(config),
     slurmBin: bin,
     slurmLogs: logs,

@@ -1,6 +1,7 @@
 // The user checks: what users do, tried regularly on each controller (docs/operate/user-checks.md).
 
 import type {Level} from './level.ts';
+import {realUserChecks} from './real-users.ts';
 
 export const userCheckNames = [
   'login',
@@ -20,6 +21,7 @@ export const userCheckNames = [
   'replica',
   'network',
   'disks',
+  ...realUserChecks,
 ] as const;
 export type UserCheckName = (typeof userCheckNames)[number];
 
@@ -72,6 +74,9 @@ export type Outcome = {
   readonly hasPassed?: boolean;
   /** Why no attempt was possible, which is no failure. */
   readonly untried?: string;
+  /** The first few real users who are affected, and the share of all affected ones among the active users. */
+  readonly users?: string;
+  readonly share?: number;
 };
 
 export type UserCheckResult = Outcome & Explanation & {readonly name: UserCheckName; readonly ageSeconds: number};

@@ -32,6 +32,7 @@ import {networksPhrases} from './phrases/networks.ts';
 import {peoplePhrases} from './phrases/people.ts';
 import {powerPhrases} from './phrases/power.ts';
 import {probesPhrases} from './phrases/probes.ts';
+import {realUserPhrases} from './phrases/real-users.ts';
 import {revisionsPhrases} from './phrases/revisions.ts';
 import {runnerPhrases} from './phrases/runner.ts';
 import {sharedPhrases} from './phrases/shared.ts';
@@ -68,6 +69,7 @@ const allTexts = () => ({
   ...consolePhrases(),
   ...doctorPhrases(),
   ...healthPhrases(),
+  ...realUserPhrases(),
   ...peoplePhrases(),
   ...powerPhrases(),
   ...probesPhrases(),

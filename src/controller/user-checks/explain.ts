@@ -90,7 +90,7 @@ export async function rememberState(settings: Settings, attempt: Attempt): Promi
 }
 
 /** Resolves to '' if the host cannot be reached. The source port proves to it that root asks. */
-async function askHost(host: string, request: readonly string[]): Promise<string> {
+export async function askHost(host: string, request: readonly string[]): Promise<string> {
   const ask = async (): Promise<string> => {
     const signal = AbortSignal.timeout(reportTimeoutMs);
     const socket = connect({host, port: hostReport.port, localPort: randomInt(600, 1000), family: 4, signal});

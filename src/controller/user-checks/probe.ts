@@ -4,7 +4,7 @@ import type {UserCheckSettings} from '../../base/core/user-check-settings.ts';
 import type {Outcome, UserCheckName} from '../../base/core/user-checks.ts';
 
 /** It has passed unless it has `error` or `untried`. */
-export type Attempt = Pick<Outcome, 'place' | 'stage' | 'untried'> & {
+export type Attempt = Pick<Outcome, 'place' | 'stage' | 'untried' | 'users' | 'share'> & {
   readonly check: UserCheckName;
   readonly ms: number;
   readonly error?: string;

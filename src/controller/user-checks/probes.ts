@@ -4,6 +4,7 @@ import {daemonProbes} from './daemon-probes.ts';
 import {nodeJobProbe} from './node-jobs.ts';
 import {portalProbes} from './portal-probes.ts';
 import type {Probe, Settings} from './probe.ts';
+import {realUsersProbe} from './real-users/watch.ts';
 import {type LastSession, sessionProbe} from './sessions.ts';
 
 export function probesOf(settings: Settings): readonly Probe[] {
@@ -13,5 +14,6 @@ export function probesOf(settings: Settings): readonly Probe[] {
     nodeJobProbe(settings, session),
     ...portalProbes(settings),
     ...daemonProbes(settings),
+    realUsersProbe(settings),
   ].filter(({checks}) => checks.some((check) => settings.checks.includes(check)));
 }

@@ -34,6 +34,12 @@ export function userChecksOn(config: ClusterConfig, {hostname, services}: Contro
     redis: services.redis,
     replica: services.redis,
     network: true,
+    accounts: true,
+    refusals: true,
+    associations: accountingHosts(config).length > 0,
+    submissions: hasNodes,
+    launches: hasNodes,
+    waiting: hasNodes,
     disks: dataDirectories(config, services).length > 0,
   };
   return userCheckNames.filter((name) => applies[name] && !skips(name));

@@ -33,6 +33,7 @@ import {vipRecords} from '../../probes/keepalived/ownership.findings.ts';
 import {galeraClusterRecords} from '../../probes/mariadb/cluster.findings.ts';
 import {galeraNodeRecords} from '../../probes/mariadb/node.findings.ts';
 import {galeraSettingRecords} from '../../probes/mariadb/settings.findings.ts';
+import {realUserRecords} from '../../probes/real-users.findings.ts';
 import {redisClusterRecords} from '../../probes/redis/cluster.findings.ts';
 import {redisInstanceRecords} from '../../probes/redis/instance.findings.ts';
 import {redisSentinelRecords} from '../../probes/redis/sentinels.findings.ts';
@@ -50,6 +51,7 @@ export const chapters = {
     ...hostUpkeepRecords,
     ...updateRecords,
     ...clusterRecords,
+    ...realUserRecords,
   },
   glusterfs: {...glusterVolumeRecords, ...glusterRepairRecords, ...glusterMemberRecords, ...glusterOperationRecords},
   mariadb: {

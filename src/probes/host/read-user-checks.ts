@@ -44,6 +44,8 @@ const outcomeShape = {
   ms: 'number',
   usualMs: 'number',
   lastedSeconds: 'number',
+  users: 'string',
+  share: 'number',
 } as const;
 
 /**

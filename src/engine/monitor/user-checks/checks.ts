@@ -23,11 +23,22 @@ const ofRealJobs = {
   isUsersPath: true,
 } as const;
 
+/** real-users.ts raises their findings. */
+function ofRealUsers(service: ServiceId): CheckMeaning {
+  return {effect: () => t('Some users cannot work'), level: 'warning', services: [service], activities: []};
+}
+
 export function runsRealJob(name: UserCheckName): boolean {
   return name === 'run' || name === 'srun';
 }
 
 export const checkMeanings: Readonly<Record<UserCheckName, CheckMeaning>> = {
+  accounts: ofRealUsers('host'),
+  refusals: ofRealUsers('host'),
+  associations: ofRealUsers('slurm'),
+  submissions: ofRealUsers('slurm'),
+  launches: ofRealUsers('slurm'),
+  waiting: ofRealUsers('slurm'),
   login: {
     effect: () => t('Users cannot log in'),
     level: 'critical',

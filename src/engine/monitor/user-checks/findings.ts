@@ -3,6 +3,7 @@
 
 import {amendFinding, type Finding, type FindingCode} from '../../../base/core/finding.ts';
 import type {Text} from '../../../base/core/message.ts';
+import {isRealUserCheck} from '../../../base/core/real-users.ts';
 import {hasFailed, isRecent, type UserCheckName, userCheckNames} from '../../../base/core/user-checks.ts';
 import type {Observed} from '../../cluster/service-hosts.ts';
 import {slurmNodes} from '../../config/hosts.ts';
@@ -10,6 +11,7 @@ import {relationsOf} from '../../findings/catalogue.ts';
 import {type KnownCause, knownCauseOf, matchingLine} from './causes.ts';
 import {checkMeanings, runsRealJob} from './checks.ts';
 import {cluesOf, describeChange, passesElsewhere} from './clues.ts';
+import {realUserFindings} from './real-users.ts';
 import {isRefusedByPolicy, untriedFindings} from './refusals.ts';
 import {type HostResult, hasPassedNow, placeOf, resultsOf} from './results.ts';
 
@@ -31,7 +33,9 @@ export function userCheckFindings(
   others: readonly Finding[],
   checks: readonly UserCheckName[] = userCheckNames,
 ): readonly Finding[] {
-  const ordered = checks.toSorted((a, b) => dependents.indexOf(a) - dependents.indexOf(b));
+  const ordered = checks
+    .filter((name) => !isRealUserCheck(name))
+    .toSorted((a, b) => dependents.indexOf(a) - dependents.indexOf(b));
   const failures = ordered
     .map((name) => ({name, failed: resultsOf(observed, name).filter((each) => isOutage(observed, each))}))
     .filter(({failed}) => failed.length > 0)
@@ -57,7 +61,7 @@ export function userCheckFindings(
     )
       findings.push(slowFinding(observed, name, slow));
   }
-  return [...findings, ...untriedFindings(observed, checks)];
+  return [...findings, ...untriedFindings(observed, ordered), ...realUserFindings(observed, checks)];
 }
 
 function isOutage(observed: Observed, result: HostResult): boolean {
