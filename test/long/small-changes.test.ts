@@ -11,7 +11,7 @@ import {on} from '../lab/support/run-on.ts';
 let lab: Lab;
 let original = '';
 
-const setup = async () => acted(lab.config, (await lab.state()).name, 'setup');
+const setup = async (...flags: readonly string[]) => acted(lab.config, (await lab.state()).name, 'setup', ...flags);
 const startTimes = () => on(lab, 'server1', 'systemctl show -p ExecMainStartTimestamp slurmctld hpcha-web@auth');
 
 function edit(change: Parameters<typeof editText>[1]): void {
@@ -25,7 +25,7 @@ beforeAll(async () => {
 
 afterAll(async () => {
   writeFileSync(lab.config, original);
-  await setup();
+  await setup('--override', 'UsersDropped');
 });
 
 it('adds a user without a restart, although a sentinel does not respond', async () => {
