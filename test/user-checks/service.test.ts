@@ -143,6 +143,10 @@ describe('the results', () => {
     });
   });
 
+  it('do not hurry after one slow attempt', () => {
+    expect(record([...times(5, {}), {ms: 6000}]).pauseMs).toBe(60_000);
+  });
+
   it('do not hurry for what has never passed', () => {
     expect(record(times(3, {error: 'no'}))).toMatchObject({hasPassed: false, pauseMs: 60_000});
   });

@@ -17,7 +17,7 @@ export function nodeJobProbe(settings: Settings, session: LastSession): Probe {
   let states: NodeStates | undefined;
   let hasJustRetried = false;
 
-  /** A first failure is repeated immediately. Confirmed ones get every second turn, and all turns after a repair. */
+  /** A first failure is repeated immediately. Confirmed ones and slow nodes get every second turn. */
   const retryFailures = async (context: JobContext, failed: readonly (Turn & Standing)[]) => {
     const attempts: Attempt[] = [];
     const due = failed.filter(({failures}) => failures === 1 || !hasJustRetried);
@@ -44,8 +44,8 @@ export function nodeJobProbe(settings: Settings, session: LastSession): Probe {
     const candidates = states.candidates.filter(({isIdle}) => !isIdle || !settings.slurm.savesPower);
     const context = {settings, account, session, isAnyNodeBusy: states.isAnyBusy};
     const failed = earlier
-      .filter(({failures}) => failures > 0)
-      .toSorted((a, b) => Number(a.failures > 1) - Number(b.failures > 1) || b.ageSeconds - a.ageSeconds)
+      .filter(({lastedSeconds}) => lastedSeconds !== undefined)
+      .toSorted((a, b) => Number(b.failures === 1) - Number(a.failures === 1) || b.ageSeconds - a.ageSeconds)
       .flatMap((each) => {
         const candidate = candidates.find(({node}) => node === each.place);
         return candidate === undefined

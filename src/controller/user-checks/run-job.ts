@@ -64,9 +64,11 @@ type JobResult = Omit<Attempt, 'check' | 'place'>;
 
 async function interactiveJob(context: JobContext, turn: Turn, {program, options}: Job): Promise<JobResult> {
   const args = [...options, '--ntasks=1', '--immediate=10', 'sh', '-c', program];
-  const {output, error} = await command(submit(context, turn, 'srun', args), {silenceMs: maxRunMs});
+  const {output, error, hasTimedOut} = await command(submit(context, turn, 'srun', args), {silenceMs: maxRunMs});
   if (/Unable to allocate resources: (Requested nodes are busy|.*temporarily|Immediate)|PREEMPTION/.test(output))
     return {ms: 0, untried: 'full'};
+  // A site's prolog can take longer than the probe waits.
+  if (hasTimedOut && output === '') return {ms: 0, stage: 'start', error: `srun: ${error}`};
   const message = error?.split('\n').filter((line) => line !== '' && !line.startsWith('@hpcha'));
   return resultOf(output, message?.slice(-3).join(' '));
 }

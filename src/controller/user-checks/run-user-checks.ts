@@ -64,6 +64,8 @@ async function serve(settings: Settings): Promise<never> {
   const alarm = new Alarm();
   const rememberedAt = new Map<string, number>();
   process.on('SIGHUP', () => alarm.ring());
+  // An attempt that is cut off leaves nothing that the next one does not remove.
+  process.once('SIGTERM', () => process.exit(0));
   const service = {settings, passed, alarm, rememberedAt, troubled: new Set<string>(), storedCount: passed.size};
   return Promise.race(probesOf(settings).map((probe) => repeat(probe, service)));
 }

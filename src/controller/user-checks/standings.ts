@@ -128,8 +128,9 @@ export class Standings {
   pauseMs(now: number): number {
     const {intervalMs} = this.#probe;
     const entries = [...this.#entries.values()].filter((entry) => isRecent(standingOf(entry, now)));
-    const pauses = entries.map(({outcome: {failures, hasPassed}, slowAttempts}) => {
-      const count = failures + slowAttempts;
+    const pauses = entries.map(({outcome: {failures, hasPassed, usualMs}, slowAttempts}) => {
+      // A short burst of load must not be taken for a slow service, so only confirmed slowness is tried again early.
+      const count = failures + (usualMs === undefined ? 0 : slowAttempts);
       if (count === 0 || (!hasPassed && count > 2)) return intervalMs;
       return count <= maxQuickRetries ? retryMs : 3 * retryMs;
     });

@@ -10,7 +10,7 @@ import {runsRealJob} from './checks.ts';
 import {type HostResult, hasPassedNow, placeOf, resultsOf} from './results.ts';
 
 /** A site can close these to the probe user on purpose: a second factor, AllowGroups, or limits for unknown accounts. */
-const stagesWithRules = ['account', 'ssh', 'home', 'queue', 'certificate'];
+const stagesWithRules = ['account', 'ssh', 'home', 'queue', 'start', 'certificate'];
 const isRejection = /allocation failure: (?!Unable to contact|Socket|Zero Bytes|Connection|Communication)/;
 
 /**
