@@ -15,12 +15,27 @@ let lab: Awaited<ReturnType<typeof deployedLab>>['lab'];
 const onEach = (hosts: readonly string[], command: string) => Promise.all(hosts.map((host) => lab.ssh(host, command)));
 const everywhere = [...controllers, 'node001'];
 
-/** Starts a round now instead of in a minute, and returns what `status` then reports. */
-async function nextRound() {
-  await onEach(controllers, 'systemctl reload hpcha-user-checks');
-  const {verdict, findings, users} = (await statusOf(lab.config)).status;
-  const problems = findings.filter(({level, code}) => level !== 'info' && code !== 'VipFlapping');
-  return {verdict, users, lines: problems.map(({code, where, what}) => `${code} ${where}: ${what}`)};
+/** Starts a round now instead of in a minute, if the condition holds, and waits up to 10 s for its results. */
+function startRound(condition: string, results: string) {
+  const isDone = `[ -n "$(find ${results} -newer /run/round 2>/dev/null)" ]`;
+  const round = `touch /run/round; systemctl reload hpcha-user-checks; timeout 10 sh -c 'until ${isDone}; do sleep 0.5; done'`;
+  return onEach(controllers, `cd /run/hpcha-user-checks; if ${condition}; then ${round}; fi`);
+}
+
+function nextRound({hosts: [host]}: Fault) {
+  if (controllers.includes(host)) return startRound(`[ $(hostname) = ${host} ]`, 'job');
+  return startRound('[ -e nodes ]', 'run srun');
+}
+
+/** A reading that fails makes the verdict unknown, which does not count as noticing the fault. */
+async function problems(): Promise<string[]> {
+  const {findings} = (await statusOf(lab.config)).status;
+  return findings
+    .filter(
+      ({level, code}) =>
+        ['warning', 'critical'].includes(level) && !['VipFlapping', 'ManagementPathLost'].includes(code),
+    )
+    .map(({code, where, what}) => `${code} ${where}: ${what}`);
 }
 
 async function realUserFails({hosts}: Fault): Promise<boolean> {
@@ -37,7 +52,8 @@ async function untilHealthy(): Promise<void> {
       const resume =
         'sinfo -h -n node001 -o %T | grep -E "^(down|drain)" && scontrol update NodeName=node001 State=RESUME';
       await lab.ssh('server1', `scancel -u ${user}; ${resume}`);
-      expect(await nextRound()).toMatchObject({lines: [], users: {login: 'ok', run: 'ok'}});
+      await startRound("grep -qs '^2 [0-9]* [1-9]' *", 'job');
+      expect(await problems()).toEqual([]);
     },
     {timeout: 150_000, interval: 1000},
   );
@@ -64,26 +80,27 @@ it.each(userPathFaults.map((fault, index) => [index + 1, fault.name, fault] as c
   'fault %i, %s, is not ok while a user suffers',
   async (number, name, fault) => {
     const startedAt = Date.now();
-    let last = {verdict: 'ok', lines: []};
-    const points = () => last.lines.some((line) => fault.points.test(line));
+    let lines: string[] = [];
+    const points = () => lines.some((line) => fault.points.test(line));
     try {
       await onEach(fault.hosts, fault.fault);
       const suffers = realUserFails(fault);
       let noticedAt = Infinity;
       // A message that is going to name the part does so within two more attempts.
       const isSettled = async () => {
-        last = await nextRound();
-        if (last.lines.length > 0) noticedAt = Math.min(noticedAt, Date.now());
+        await nextRound(fault);
+        lines = await problems();
+        if (lines.length > 0) noticedAt = Math.min(noticedAt, Date.now());
         return points() || Date.now() > Math.min(noticedAt + 30_000, startedAt + ((await suffers) ? 150_000 : 0));
       };
       await vi.waitUntil(isSettled, {timeout: 200_000, interval: 1000});
-      const result = points() ? 'named' : last.lines.length > 0 ? 'noticed' : 'ok';
+      const result = points() ? 'named' : lines.length > 0 ? 'noticed' : 'ok';
       const seconds = Math.round((Date.now() - startedAt) / 1000);
       process.stdout.write(
-        `${number} ${name}: ${result} after ${seconds} s, user suffers: ${await suffers}\n  ${last.lines.join('\n  ')}\n`,
+        `${number} ${name}: ${result} after ${seconds} s, user suffers: ${await suffers}\n  ${lines.join('\n  ')}\n`,
       );
       if (!points()) missed.push(name);
-      if (await suffers) expect(last.lines).not.toEqual([]);
+      if (await suffers) expect(lines).not.toEqual([]);
     } finally {
       await onEach(fault.hosts, fault.undo);
       await untilHealthy();
