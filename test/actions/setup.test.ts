@@ -208,7 +208,7 @@ describe('the firewall', () => {
     const [rules = ''] = fileOf(config);
     const [, controllers = ''] = /set controllers \{[^=]*= \{([^}]*)\}/.exec(rules) ?? [];
     expect(controllers.trim().split(', ')).toEqual(['10.0.0.101', '10.0.0.102', '10.0.0.103', '10.0.0.100']);
-    const closed = rules.indexOf('tcp dport { 5011, 5012, 5013, 5014, 5016, 7979 } drop');
+    const closed = rules.indexOf('tcp dport { 722, 5011, 5012, 5013, 5014, 5016, 7979 } drop');
     expect(closed).toBeGreaterThan(0);
     expect(closed).toBeLessThan(rules.indexOf('ip saddr @peers accept'));
   });

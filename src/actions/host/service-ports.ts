@@ -1,5 +1,6 @@
 // The ports of the cluster's services, with the hosts and the accounts that may connect to them.
 
+import {catchUpPort} from '../../base/core/catch-up.ts';
 import {recoveryPeerPort} from '../../base/core/galera-recovery.ts';
 import {glusterdPort, mariadbPort, redisPort, redisSecondPort, sentinelPort} from '../../base/core/ports.ts';
 import {leasePorts} from '../../base/core/slurm-lease.ts';
@@ -22,6 +23,7 @@ export const brickPorts = '49152-60999';
 /** These services require a credential, or reveal nothing. The optional firewall limits them to the hosts they serve. */
 export const firewalledTcpPorts: Readonly<Record<PortSource, readonly string[]>> = {
   controllers: [
+    catchUpPort,
     peerPort,
     leasePorts.etcdClient,
     leasePorts.etcdPeer,

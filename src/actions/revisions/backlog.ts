@@ -29,7 +29,10 @@ export function backlogAtStart(facts: RevisionFacts, {covered, down}: Reach): Ba
     applied: appliedOn(host),
     reason: reasonFor(host, appliedOn(host)),
   }));
-  const entries = [...Map.groupBy(states, ({applied, reason}) => `${reason} ${applied}`).values()].flatMap((same) =>
+  // A held controller has a line of its own, because its shell script does not expand host lists.
+  const groupOf = ({host, applied, reason}: (typeof states)[number]): string =>
+    `${reason} ${applied} ${reason === 'held' && facts.controllers.includes(host) ? host : ''}`;
+  const entries = [...Map.groupBy(states, groupOf).values()].flatMap((same) =>
     same.slice(0, 1).flatMap(({applied, reason}) => {
       const settings = settingsSince(facts, applied);
       return settings === undefined ? [] : {reason, applied, settings, hosts: same.map(({host}) => host)};

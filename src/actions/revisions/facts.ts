@@ -10,6 +10,7 @@ export type RevisionFacts = {
   readonly isNew: boolean;
   /** The hosts of that configuration, without those that the plan removes. */
   readonly hosts: readonly HostName[];
+  readonly controllers: readonly HostName[];
   /** The names of the stored revisions, and the files on each controller that could be read. */
   readonly names: readonly string[];
   readonly namesOn: ReadonlyMap<HostName, readonly string[]>;

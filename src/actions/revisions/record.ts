@@ -18,8 +18,9 @@ import {
   revisionsDirectory,
 } from '../../base/core/revisions.ts';
 import type {HostName} from '../../base/core/service.ts';
-import {readingOf, type Snapshot} from '../../base/core/snapshot.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
 import {t} from '../../base/text/phrases.ts';
+import type {Observed} from '../../engine/cluster/service-hosts.ts';
 import {exitsZero, idempotentProgram, shellProgram} from '../command-operations.ts';
 import {writeStep} from '../file-steps.ts';
 import {rotationOf} from '../outdated-file/secrets.ts';
@@ -34,25 +35,37 @@ import {
 import {splitPreflight} from '../preflight.ts';
 import {backlogAtStart, withOnlyHosts} from './backlog.ts';
 import {changesSince, type RevisionFacts, targetRevision} from './facts.ts';
+import {heldHosts, holdNodes, releaseNodes, withControllersReleased} from './holds.ts';
 
 const storeStage = 'revision-store';
 const lockRecordFile = '/run/hpcha/op.json';
 
 /** `node remove` can be repeated only while the configuration lists the host, so its revision `isStoredLast`. */
-export function withRevisionRecorded(plan: Plan, snapshot: Snapshot, facts: RevisionFacts, isStoredLast = false): Plan {
+export function withRevisionRecorded(
+  planned: Plan,
+  observed: Observed,
+  facts: RevisionFacts,
+  isStoredLast = false,
+): Plan {
   const revision = targetRevision(facts);
+  const {snapshot} = observed;
   const members = new Set(facts.hosts);
   const controllers = [...facts.namesOn.keys()].filter((host) => members.has(host));
-  const covered = new Set(coveredHosts(plan, facts).filter((host) => members.has(host)));
+  const covered = new Set(coveredHosts(planned, facts).filter((host) => members.has(host)));
   const down = new Set(facts.hosts.filter((host) => readingOf(snapshot, 'survey', host).kind === 'lost'));
   const atStart = backlogAtStart(facts, {covered, down});
   const atEnd = withOnlyHosts(atStart, (host) => !covered.has(host));
-  const store = stageFragment(
+  const returning = heldHosts(atStart).filter((host) => covered.has(host));
+  const plan = withControllersReleased(planned, returning, revision, observed);
+  const stored = stageFragment(
     storeStage,
     t('store the configuration as revision {revision}', {revision}),
     controllers.flatMap((on) => [...storeSteps(on, facts), ...backlogSteps([on], atStart)]),
   );
+  const store = inSequence(stored, holdNodes('revision-hold', heldHosts(atEnd), observed));
   const finish = inSequence(
+    holdNodes('revision-hold-again', heldHosts(atEnd), observed),
+    releaseNodes(returning, observed),
     stageFragment('revision-applied', t('record the revision on the hosts'), recordSteps([...covered], facts)),
     backlogText(atEnd) === backlogText(atStart)
       ? noStages

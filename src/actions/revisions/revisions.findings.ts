@@ -1,4 +1,4 @@
-// The refusal of an outdated copy of the configuration.
+// The refusals of an outdated copy of the configuration, and of a catch-up.
 
 import {defineFindings, refusal} from '../../base/core/finding-record.ts';
 
@@ -19,5 +19,16 @@ export const revisionRecords = defineFindings({
         ko: '표시된 변경이 취소됩니다. 해당 리비전은 컨트롤러에 그대로 남습니다.',
       },
     },
+  }),
+  CatchUpOvertaken: refusal({
+    en: ['Revision {base} is no longer the current one.', 'A controller that has the current revision applies it.'],
+    ko: ['리비전 {base}은(는) 더 이상 현재 리비전이 아닙니다.', '현재 리비전을 가진 컨트롤러가 적용합니다.'],
+  }),
+  CatchUpLacksFile: refusal({
+    en: ['{host} needs {path}, which is too large for a revision.', 'Run hpcha-tui setup where that file is.'],
+    ko: [
+      '{host}에 필요한 {path}은(는) 너무 커서 리비전에 없습니다.',
+      '그 파일이 있는 곳에서 hpcha-tui setup을 실행하십시오.',
+    ],
   }),
 });

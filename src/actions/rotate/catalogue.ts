@@ -3,6 +3,7 @@
 import {t} from '../../base/text/phrases.ts';
 import {inputError} from '../input-validation.ts';
 import {backupRotation} from './backup.ts';
+import {catchUpRotation} from './catch-up.ts';
 import {databaseRotation} from './database.ts';
 import {galeraCaRotation} from './galera-ca.ts';
 import {vipSshRotation, webCaRotation} from './identities.ts';
@@ -25,6 +26,7 @@ export const rotations: ReadonlyMap<string, Rotation> = new Map([
   ['slurm-ca', slurmCaRotation],
   ['galera-ca', galeraCaRotation],
   ['vip-ssh', vipSshRotation],
+  ['catch-up', catchUpRotation],
   ['backup', backupRotation],
 ]);
 

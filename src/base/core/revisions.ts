@@ -51,6 +51,12 @@ export function backlogText({revision, entries}: Backlog): string {
   return ['version 1', `revision ${revision}`, ...lines, ''].join('\n');
 }
 
+/** A controller that was down has an older backlog, or one with hosts that have caught up since. */
+export function newestBacklog(backlogs: readonly Backlog[]): Backlog | undefined {
+  const size = ({entries}: Backlog): number => entries.reduce((sum, {hosts}) => sum + hosts.length, 0);
+  return backlogs.toSorted((a, b) => b.revision - a.revision || size(a) - size(b))[0];
+}
+
 /** Returns undefined for a missing file, and for one of another version. */
 export function parseBacklog(text: string): Backlog | undefined {
   const revision = /^version 1\nrevision (\d{1,9})$/m.exec(text)?.[1];

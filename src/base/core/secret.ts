@@ -40,7 +40,13 @@ export class Secret {
  * The form in which a secret is inserted: as it is, as the hash that a server expects, or as a key derived for a
  * cluster's name (`token-seed/my-cluster`).
  */
-export type SecretForm = 'plain' | 'mysql-native' | 'sha256' | `token-seed/${string}` | `token-key/${string}`;
+export type SecretForm =
+  | 'plain'
+  | 'mysql-native'
+  | 'sha256'
+  | 'ssh-public'
+  | `token-seed/${string}`
+  | `token-key/${string}`;
 
 /**
  * Refers to a secret without containing it. `secret` is either a configuration path (`redis.password`,
@@ -99,6 +105,8 @@ function inForm(value: string, form: SecretForm): string {
       return tokenKey(value, cluster);
     case 'plain':
       return value;
+    case 'ssh-public':
+      return sshPublicKey(value);
     case 'sha256':
       return createHash('sha256').update(value).digest('hex');
     case 'mysql-native':
@@ -107,4 +115,10 @@ function inForm(value: string, form: SecretForm): string {
     default:
       throw new Error(`unknown secret form ${form}`);
   }
+}
+
+/** An unencrypted OpenSSH key has its public half at a fixed offset, and that of Ed25519 has 51 bytes (PROTOCOL.key). */
+function sshPublicKey(privateKey: string): string {
+  const body = Buffer.from(privateKey.replaceAll(/-----.*?-----/g, ''), 'base64');
+  return `ssh-ed25519 ${body.subarray(43, 43 + 51).toString('base64')}`;
 }

@@ -10,16 +10,14 @@ import {
   runInProgressFile,
 } from '../../base/core/galera-recovery.ts';
 import type {Plan, PlanResult} from '../../base/core/plan.ts';
-import {foldRunEvent, noProgress} from '../../base/core/run-progress.ts';
 import type {HostName} from '../../base/core/service.ts';
 import {systemClock} from '../../base/system/clock.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {findingText} from '../../engine/findings/catalogue.ts';
 import {probeAndPlan} from '../../engine/operate/plan-action.ts';
-import {startRun} from '../../engine/operate/start-run.ts';
+import {runUnattended} from '../../engine/operate/run-unattended.ts';
 import {holderText, lockHolders, readLocks} from '../../engine/runner/lock/read-locks.ts';
 import {recordOrphan, releaseOrphan} from '../../engine/runner/lock/release-orphan.ts';
-import {followJournal} from '../../engine/runner/record/follow-journal.ts';
 import {stateDirectory} from '../../engine/runner/record/run-directory.ts';
 import type {Transport} from '../../engine/transport/host.ts';
 import {openTransport} from '../../engine/transport/open-transport.ts';
@@ -102,24 +100,10 @@ async function isLocked({config, host, transport, env}: Recovery, signal: AbortS
 /** Resolves to whether the run succeeded. */
 async function runPlan(plan: Plan, {config, host, peers, env}: Recovery): Promise<boolean> {
   await markRunInProgress();
-  const {runId} = await startRun({
-    loaded: {config, secrets: new Map()},
-    answers: new Map(),
-    request,
-    plan,
-    reason: 'database.auto_recovery',
-    actor: {user: automaticOperator, console: host},
-    peers,
-    env,
-  });
-  log(`Run ${runId}: ${plan.title}`);
-  let progress = noProgress;
-  for await (const followed of followJournal(stateDirectory(env), runId, systemClock, new AbortController().signal)) {
-    if (followed.kind === 'event') progress = foldRunEvent(progress, followed.event);
-  }
-  const {result = 'unknown', stop, account} = progress.finished ?? {};
-  log([`Run ${runId}: ${result}.`, stop?.what, account].filter((text) => text !== undefined).join(' '));
-  return result === 'done';
+  const actor = {user: automaticOperator, console: host};
+  const loaded = {config, secrets: new Map()};
+  const reason = 'database.auto_recovery';
+  return runUnattended({loaded, answers: new Map(), request, plan, reason, actor, peers, env}, log);
 }
 
 async function markRunInProgress(): Promise<void> {

@@ -1,6 +1,7 @@
 // The supervisor: the main process of slurmctld.service. It stands by, and runs slurmctld only while this host holds
 // the lease.
 
+import {behindFlag} from '../../base/core/catch-up.ts';
 import type {SupervisorProblem, SupervisorStatus} from '../../base/core/facts/slurm-lease.ts';
 import {leasePaths, leaseSeconds, maxDiskFaultSeconds} from '../../base/core/slurm-lease.ts';
 import {refreshDaemonConf} from './active/daemon-conf.ts';
@@ -9,6 +10,7 @@ import {RegistrationWatch} from './active/registration.ts';
 import {runTerm} from './active/term.ts';
 import {type ClusterAccess, openClusterAccess} from './cluster-access.ts';
 import {type DiskFault, watchDisk} from './disk-watch.ts';
+import {unlessMissing} from './files.ts';
 import {HeldLease} from './lease/held-lease.ts';
 import {readControlRecords, readLeaseRecords} from './lease/records.ts';
 import {createChangeLogger, errorText, repeatUntil, terminationSignal} from './runtime.ts';
@@ -134,6 +136,9 @@ async function tryToAcquire(access: ClusterAccess, diskFault: DiskFault | null):
   const {system, settings, etcd} = access;
   try {
     const {holder, successor} = await readLeaseRecords(etcd);
+    // With an old slurm.conf, slurmctld would drop the nodes that were added since, and their jobs.
+    if ((await unlessMissing(system.files.readFile(behindFlag, 'utf8')))?.trim() === '1')
+      return {problem: {kind: 'behind', detail: 'this host has missed a revision'}, isTaken: holder !== null};
     const isForAnother = successor !== null && successor !== settings.host;
     if (holder !== null || isForAnother) return {problem: null, isTaken: holder !== null};
     if (diskFault !== null) return {problem: {kind: 'save', detail: diskFault.detail}, isTaken: false};

@@ -35,6 +35,12 @@ export const networkSchema = z.strictObject({
   vip_prefix: prefixLength.describe(
     "Prefix length of the VIP's subnet. A netmask such as 255.255.255.0 is also accepted.",
   ),
+  catch_up: z
+    .boolean()
+    .optional()
+    .describe(
+      'Lets the controllers log in to every host as root on TCP port 722, to apply the changes that it missed while it was down. With false, such a host stays out of service until the next setup. Default: true.',
+    ),
   vip_ssh_port: z
     .union([port, z.literal(false)])
     .optional()

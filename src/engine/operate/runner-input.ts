@@ -6,7 +6,7 @@ import type {Plan} from '../../base/core/plan.ts';
 import type {Actor} from '../../base/core/run-event.ts';
 import {Secret} from '../../base/core/secret.ts';
 import type {ConfigSource} from '../config/revisions/source.ts';
-import type {ClusterConfig} from '../config/schema.ts';
+import type {ClusterConfig, SshConfig} from '../config/schema.ts';
 import type {PasswordLogin} from '../transport/open-transport.ts';
 import type {PeerAccess} from '../transport/peer-link.ts';
 import type {ActionRequest} from './plan-action.ts';
@@ -52,4 +52,5 @@ export type RunnerInput = {
    * Set if a helper started the run for a portal user. The other controllers are then reached through their helpers.
    */
   readonly peers?: PeerAccess;
+  readonly ssh?: SshConfig | undefined;
 };

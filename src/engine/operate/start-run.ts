@@ -23,6 +23,7 @@ export type RunStart = {
   /** Set if the run is for a portal user instead of the user of this process. */
   readonly actor?: Actor;
   readonly peers?: RunnerInput['peers'];
+  readonly ssh?: RunnerInput['ssh'];
   readonly login?: PasswordLogin;
   readonly env: Readonly<Record<string, string | undefined>>;
 };
@@ -49,6 +50,7 @@ export async function startRun(start: RunStart): Promise<StartedRun> {
     secrets: [...start.loaded.secrets, ...once, ...(login === undefined ? [] : [['login', login.password] as const])],
     answers: [...start.answers],
     request: start.request,
+    ssh: start.ssh,
     plan: packPlan(start.plan),
     planHash: planHash(start.plan),
     actor: start.actor ?? currentActor(start.env),

@@ -112,7 +112,7 @@ export async function generateSecret(name: string): Promise<Secret> {
   if (name.endsWith(nextValueSuffix)) return generateSecret(name.slice(0, -nextValueSuffix.length));
   if (authorityNames.includes(name)) return new Secret((await createCertificateAuthority(Date.now())).trim());
   if (name === 'generated.web_acme_key') return new Secret(generateServerKey());
-  if (name === 'generated.vip_ssh') return new Secret(generateEd25519Pair().private.trim());
+  if (name.endsWith('_ssh')) return new Secret(generateEd25519Pair().private.trim());
   const bytes = lengths[name.slice(generatedPrefix.length)] ?? defaultLength;
   return new Secret(randomBytes(bytes).toString('base64url'));
 }

@@ -25,6 +25,8 @@ export type TransportOptions = {
   readonly askPassword?: AskPassword;
   /** Reaches controllers through their peer helpers instead of SSH. The web services use this (docs/decisions/0019). */
   readonly peers?: PeerAccess;
+  /** Replaces the SSH settings of every host. A controller uses it to bring other hosts up to date. */
+  readonly ssh?: SshConfig | undefined;
   /** For hosts that do not accept any of our keys yet. Only this password is tried on them. */
   readonly login?: PasswordLogin;
   /** Overrides the configuration (`--accept-new`). */
@@ -59,7 +61,7 @@ class ClusterTransport implements Transport {
     const nodes: readonly Node[] = [...config.nodes.controllers, ...config.nodes.compute_nodes];
     const {hostKey} = options;
     const withKey = (ssh: SshConfig): SshConfig => (hostKey === undefined ? ssh : {...ssh, host_key: hostKey});
-    this.#nodes = new Map(nodes.map((node) => [node.hostname, {...node, ssh: withKey(node.ssh)}]));
+    this.#nodes = new Map(nodes.map((node) => [node.hostname, {...node, ssh: withKey(options.ssh ?? node.ssh)}]));
     this.#config = config;
     this.#secrets = options.secrets;
     this.#peers = options.peers;

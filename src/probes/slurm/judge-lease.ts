@@ -55,8 +55,8 @@ function judgeSupervisor({host: where, facts}: SlurmHost, isServing: boolean): r
     const params = {path: leasePaths.data, seconds: maxDiskFaultSeconds};
     return [{service, where, level: 'critical', code: 'SlurmDiskHung', params}];
   }
-  // A missing majority is reported once for the cluster, or for the voter that is cut off.
-  if (problem === null || problem.kind === 'quorum') return [];
+  // A missing majority is reported once for the cluster, or for the voter that is cut off. HostBehind says the rest.
+  if (problem === null || problem.kind === 'quorum' || problem.kind === 'behind') return [];
   const level = isServing && role === 'standby' ? 'warning' : 'critical';
   const base = {service, where, level, params: {detail: problem.detail}} as const;
   const restore = isServing ? {} : {remedy: 'restore-slurm-state'};

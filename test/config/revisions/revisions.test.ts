@@ -33,10 +33,12 @@ vi.mock('../../../src/actions/registry.ts', () => ({
         (host) => context.snapshot.hosts.survey[host].kind === 'seen',
       );
       const stages = [{id: 'preflight'}, {id: 'work'}];
+      const uploads = context.input.uploads ? (context.config.files ?? []) : [];
+      const steps = uploads.map(({source}) => ({on: 'n1', operation: {kind: 'upload', source}}));
       const decidedBy = {secret: context.input.secret};
       return {
         kind: 'plan',
-        plan: {action, stages, steps: [], notes: [], decidedBy, ...(!context.input.to && {covers: up})},
+        plan: {action, stages, steps, notes: [], decidedBy, ...(!context.input.to && {covers: up})},
       };
     },
   }),
@@ -252,7 +254,7 @@ describe('a run', () => {
       ann.addUser(name, uid);
       await ann.apply();
     }
-    expect(backlog()).toEqual(['revision 3', 'held s3,n1 1 users[lee] users[park]']);
+    expect(backlog()).toEqual(['revision 3', 'held s3 1 users[lee] users[park]', 'held n1 1 users[lee] users[park]']);
     cluster.down.clear();
     await ann.apply();
     expect(seen.context.applied.map(({hosts}) => hosts.join())).toEqual(['s1,s2,s3,n1', 's3,n1', 's3,n1']);
@@ -318,5 +320,30 @@ it('reads the samples of format 1', () => {
     hosts: ['server3'],
     applied: 11,
     settings: ['users[kim]'],
+  });
+});
+
+describe('a controller that applies a stored revision', () => {
+  const planStored = async (revision: number) => {
+    const stored = {revision, uploads: cluster.pathOn('s1', 'uploads')};
+    return (await ann.plan({uploads: true}, undefined, 'phases', stored)).result;
+  };
+
+  it("uses the files in the revision, not its author's", async () => {
+    ann.edit('slurm:\n', 'files: [{source: site.key, to: /etc/site.key}]\nslurm:\n  prolog: prolog.sh\n');
+    for (const name of ['prolog.sh', 'site.key']) ann.write('applied\n', name);
+    await ann.apply();
+    for (const name of ['prolog.sh', 'site.key']) ann.write('not applied\n', name);
+    const result = await planStored(2);
+    expect(Object.values(seen.context.snapshot.siteFiles)).toEqual([{text: 'applied\n'}]);
+    expect(readFileSync(result.plan.steps[0].operation.source, 'utf8')).toBe('applied\n');
+    expect(await planStored(1)).toMatchObject({findings: [{code: 'CatchUpOvertaken'}]});
+  });
+
+  it('is refused if a host needs a file that is too large for it', async () => {
+    ann.edit('slurm:\n', 'files: [{source: image, to: /opt/image}]\nslurm:\n');
+    ann.write('x'.repeat(40_000), 'image');
+    await ann.apply();
+    expect(await planStored(2)).toMatchObject({findings: [{code: 'CatchUpLacksFile', where: 'n1'}]});
   });
 });

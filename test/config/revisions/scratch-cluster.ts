@@ -76,8 +76,10 @@ export function scratchCluster() {
     if (text !== undefined) write(path, text);
     const read = (file = 'cluster.yaml') => readFileSync(join(directory, file), 'utf8');
 
-    async function plan(input: object = {}, edited?: string, action = 'phases') {
-      const {config, source} = await loadConfig(path, env, edited);
+    async function plan(input: object = {}, edited?: string, action = 'phases', stored?: object) {
+      const loaded = await loadConfig(path, env, edited);
+      const {config} = loaded;
+      const source = {...loaded.source, stored};
       const empty = emptySnapshot('demo', 0);
       const survey = Object.fromEntries(
         allHosts(config).map(({hostname}) => [
@@ -140,7 +142,7 @@ export function scratchCluster() {
       if (stage.id === failsAt) return;
       for (const {on, operation} of steps.filter((step) => step.stage === stage.id)) {
         if (operation.kind === 'file') write(pathOn(on, operation.path), revealContent(operation.content, secrets));
-        if (operation.kind !== 'exec' || !operation.argv[3]?.startsWith('hpcha-revisions-')) continue;
+        if (operation.kind !== 'exec' || !operation.argv[3]?.match(/^hpcha-revisions-(store|set-aside)/)) continue;
         if (run(on, operation.unless.argv).exitCode === 0) continue;
         const {stderr} = run(on, operation.argv, revealContent(operation.stdin ?? [], secrets));
         if (run(on, operation.unless.argv).exitCode !== 0) throw new Error(`${on}: ${stderr}`);

@@ -9,8 +9,9 @@ export type SupervisorRole = (typeof supervisorRoles)[number];
 /**
  * `quorum`: etcd does not respond with a majority. `host`: this host cannot run slurmctld. `state`: the last saved
  * state cannot be read. `start`: slurmctld did not start. `save`: the state cannot be saved or replicated.
+ * `behind`: this host has not caught up with the configuration.
  */
-export const supervisorProblems = ['quorum', 'host', 'state', 'start', 'save'] as const;
+export const supervisorProblems = ['quorum', 'host', 'state', 'start', 'save', 'behind'] as const;
 export type SupervisorProblem = {readonly kind: (typeof supervisorProblems)[number]; readonly detail: string};
 
 export type SupervisorStatus = {

@@ -54,4 +54,11 @@ export const revisionsPhrases = definePhrases(() => ({
   'the editor has failed; nothing was applied': '편집기가 실패하여 아무것도 적용하지 않았습니다',
   'set VISUAL or EDITOR to another editor': 'VISUAL 또는 EDITOR에 다른 편집기를 지정하십시오',
   'the file was changed while the editor was open': '편집기가 열려 있는 동안 파일이 바뀌었습니다',
+  'write the keys and units for catching up': '따라잡기에 쓰는 키와 유닛 작성',
+  'write the programs that watch the revision': '리비전을 감시하는 프로그램 작성',
+  'drain {nodes} until they have caught up': '따라잡을 때까지 {nodes} 드레인',
+  'resume the nodes that have caught up': '따라잡은 노드 재개',
+  'let the controllers that have caught up serve again': '따라잡은 컨트롤러의 서비스 재개 허용',
+  'Nothing. A node that is down now keeps the old keys until the next setup.':
+    '없음. 지금 중단된 노드는 다음 setup까지 이전 키를 유지합니다.',
 }));

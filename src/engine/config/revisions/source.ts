@@ -13,6 +13,8 @@ export type ConfigSource = {
   readonly unedited: Secret;
   /** The variables that the text takes from the shell. */
   readonly variables: Readonly<Record<string, Secret>>;
+  /** Set if a controller applies a stored revision. Its files are then written to the directory `uploads`. */
+  readonly stored?: {readonly revision: number; readonly uploads: string};
 };
 
 export function configSource(path: string, text: string, unedited: string, env: Variables): ConfigSource {

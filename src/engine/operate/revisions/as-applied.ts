@@ -8,7 +8,7 @@ import type {WorkingCopy} from './working-copy.ts';
 
 type Side = Pick<WorkingCopy, 'config' | 'content'>;
 
-function attachmentAt({config, content}: Side, path: string) {
+export function attachmentAt({config, content}: Side, path: string) {
   const key = attachedPaths(config).find((each) => each.path === path)?.key;
   return content.attachments.find((each) => each.key === key);
 }

@@ -69,11 +69,15 @@ export async function readHistory(inspectors: readonly HostInspector[], signal: 
  * A run changes nothing until its revision is on all controllers that it has locked. If it dies before that, a later run
  * may use the same number. That one has the higher epoch, and counts.
  */
+export function newestNames(files: readonly string[]): ReadonlyMap<number, string> {
+  const sorted = files
+    .filter((name) => /^\d{1,9}-\d{1,9}$/.test(name))
+    .sort(new Intl.Collator('en', {numeric: true}).compare);
+  return new Map(sorted.map((name) => [Number.parseInt(name, 10), name]));
+}
+
 export function historyOf(listings: readonly Listing[], signal: AbortSignal): History {
-  const sorted = [...new Set(listings.flatMap(({names}) => names))].sort(
-    new Intl.Collator('en', {numeric: true}).compare,
-  );
-  const nameOf = new Map(sorted.map((name) => [Number.parseInt(name, 10), name]));
+  const nameOf = newestNames(listings.flatMap(({names}) => names));
   const names = [...nameOf.values()];
   const cache = new Map<number, Promise<Revision>>();
   const current = [...nameOf.keys()].at(-1) ?? 0;

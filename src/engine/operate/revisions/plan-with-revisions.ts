@@ -10,13 +10,14 @@ import {applyOverrides} from '../../../base/core/finding.ts';
 import type {PlanResult} from '../../../base/core/plan.ts';
 import type {HostName} from '../../../base/core/service.ts';
 import {expandHostlist} from '../../../base/core/slurm-hostlist.ts';
-import type {PlanActionDeps} from '../plan-action.ts';
-import {reviewRevisions} from './review.ts';
+import {siteFilesOf} from './as-applied.ts';
+import {type ReviewDeps, reviewRevisions} from './review.ts';
+import {withStoredUploads} from './stored-uploads.ts';
 
 export async function planWithRevisions(
   action: string,
   context: ActionContext<ActionInput>,
-  {source, ...deps}: PlanActionDeps,
+  {source, ...deps}: Omit<ReviewDeps, 'source' | 'joining'> & {readonly source?: ReviewDeps['source'] | undefined},
   signal: AbortSignal,
 ): Promise<PlanResult> {
   const {snapshot, input, overrides} = context;
@@ -25,7 +26,7 @@ export async function planWithRevisions(
   if (source === undefined || !planner.needsDeployed || input['degraded'] === true) return planner.plan(context);
   const [joining = [], leaving = []] = ['comes', 'goes'].map((key) => expandHostlist(String(input[key] ?? '')));
   const review = await reviewRevisions(snapshot, {...deps, source, joining}, signal);
-  const {facts, applied, evidence} = review;
+  const {facts, applied, evidence, stored} = review;
   // The hosts of a restored cluster may be others than those of its last revision.
   const isRestore = action === 'restore-cluster';
   const {blockers, accepted} = applyOverrides(isRestore && facts ? [] : review.blockers, overrides);
@@ -33,13 +34,19 @@ export async function planWithRevisions(
     return {kind: 'refusal', findings: blockers, ...(evidence && {evidence})};
   const result = planner.plan({
     ...context,
-    snapshot: ignoringDeployed(snapshot, controllersBehind(facts)),
+    snapshot: {
+      ...ignoringDeployed(snapshot, controllersBehind(facts)),
+      ...(stored && {siteFiles: siteFilesOf(stored)}),
+    },
     ...(applied && !isRestore && {applied}),
   });
   // The first run of a restore brings the revisions back.
   if (result.kind !== 'plan' || (isRestore && result.plan.continues)) return result;
   const plan = {...result.plan, notes: [...accepted, ...result.plan.notes]};
-  return {...result, plan: withRevisionRecorded(plan, snapshot, facts, leaving.length > 0 && joining.length === 0)};
+  const recorded = withRevisionRecorded(plan, context, facts, leaving.length > 0 && joining.length === 0);
+  return stored && source.stored
+    ? withStoredUploads(recorded, stored, source.stored.uploads)
+    : {...result, plan: recorded};
 }
 
 /** Their files still have hosts and settings that the cluster has given up since. */

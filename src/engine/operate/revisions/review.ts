@@ -15,6 +15,7 @@ import {
   type AppliedRecord,
   appliedRevisionFile,
   backlogFile,
+  newestBacklog,
   parseAppliedRecord,
   parseBacklog,
 } from '../../../base/core/revisions.ts';
@@ -36,6 +37,8 @@ export type RevisionReview = {
   /** Undefined if a controller's revisions could not be read, which `blockers` then reports. */
   readonly facts?: RevisionFacts;
   readonly applied?: readonly AppliedRevision[];
+  /** The revision that a controller applies on its own. */
+  readonly stored?: WorkingCopy;
   readonly blockers: readonly Finding[];
   readonly evidence?: EvidenceTable;
 };
@@ -71,7 +74,8 @@ export async function reviewRevisions(
   const trusted = members.length > 0 ? members : read;
   const history = historyOf(trusted, signal);
   const current = history.current === 0 ? undefined : await history.read(history.current);
-  const copy = await readWorkingCopy(source, source.text, current?.content.attachments);
+  const stored = source.stored && (await history.read(source.stored.revision));
+  const copy = stored ?? (await readWorkingCopy(source, source.text, current?.content.attachments));
   const {base, ...refusal} = await checkDescent(copy, history, deps);
   const changes = current === undefined ? [] : settingChanges(current.settings, copy.settings);
   const hasNewText = base === history.current && copy.content.text !== current?.content.text;
@@ -80,7 +84,7 @@ export async function reviewRevisions(
   const isValid = ([host, {revision}]: readonly [HostName, AppliedRecord]): boolean =>
     revision <= history.current && !joining.includes(host);
   const recordOn = new Map(records.flat().filter(isValid));
-  const [backlog] = trusted.flatMap((each) => each.backlog ?? []).sort((a, b) => b.revision - a.revision);
+  const backlog = newestBacklog(trusted.flatMap((each) => each.backlog ?? []));
   const numbers = [...recordOn.values()].map(({revision}) => revision);
   const oldest = [...numbers, ...(backlog?.entries.map(({applied}) => applied) ?? [])].reduce(
     (least, each) => (each > 0 ? Math.min(least, each) : least),
@@ -100,12 +104,14 @@ export async function reviewRevisions(
   const applied = revisions.map((revision) => ({...asApplied(revision, copy), hosts: hostsUpTo(revision.number)}));
   return {
     ...refusal,
+    ...(stored && {stored}),
     ...(hostsUpTo(history.current).length > 0 && {applied}),
     facts: {
       current: history.current,
       isNew,
       joining: members.length > 0 ? joining : [],
       hosts: hostnames(allHosts(copy.config)),
+      controllers: hostnames(copy.config.nodes.controllers),
       names: history.names,
       namesOn: new Map(read.map(({inspector, names}) => [inspector.host, names])),
       recordOn,
@@ -123,6 +129,10 @@ export async function reviewRevisions(
 /** What a command adds to the file is deliberate, so the text before its edit decides. */
 async function checkDescent(copy: WorkingCopy, history: History, {source, state}: ReviewDeps) {
   if (history.current === 0) return {base: 0, blockers: []};
+  if (source.stored !== undefined) {
+    const base = source.stored.revision;
+    return {base, blockers: base === history.current ? [] : [criticalFinding('CatchUpOvertaken', {base})]};
+  }
   const isEdited = source.text.reveal() !== source.unedited.reveal();
   const own = isEdited ? await readWorkingCopy(source, source.unedited, copy.content.attachments) : copy;
   const {base, lacked} = await descentOf(own, history, state);

@@ -33,6 +33,7 @@ export async function runRunnerProcess(): Promise<number> {
   const answers = new Map(input.answers);
   const transport = openTransport(input.config, {
     secrets,
+    ssh: input.ssh,
     askPassword: (prompt) => storedAnswer(prompt, answers),
     ...(input.peers === undefined ? {} : {peers: input.peers}),
     ...(input.login === undefined ? {} : {login: input.login}),
