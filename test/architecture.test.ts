@@ -166,6 +166,10 @@ const rooms: Readonly<Record<string, Room>> = {
     rooms: ['core', 'text', 'config', 'transport', 'cluster', 'probes', 'peer', 'galera-recovery'],
     packages: ['zod', 'mysql2'],
   },
+  'catch-up': {
+    rooms: ['core', 'text', 'config', 'transport', 'actions', 'operate', 'runner'],
+    packages: [],
+  },
   'galera-recovery': {
     rooms: ['core', 'text', 'config', 'transport', 'cluster', 'operate', 'runner', 'peer'],
     packages: ['zod'],
@@ -284,7 +288,16 @@ function resolved(
 /** The catalogue of findings imports these directories, or what it imports does. */
 const belowCatalogue = ['config', 'transport', 'cluster', 'probes', 'actions', 'doctor'];
 
-const onControllers = ['portal', 'backup', 'bricks', 'peer', 'galera-comparison', 'galera-recovery', 'user-checks'];
+const onControllers = [
+  'portal',
+  'catch-up',
+  'backup',
+  'bricks',
+  'peer',
+  'galera-comparison',
+  'galera-recovery',
+  'user-checks',
+];
 
 function complaint(room: string, rule: Room, one: Import): string | undefined {
   const target = resolved(one);

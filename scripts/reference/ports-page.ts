@@ -30,6 +30,7 @@ const portUses: Readonly<Record<string, PortUse>> = {
   80: ['Portal: redirect to HTTPS, and ACME challenges', on('web')],
   123: ['NTP (chrony)', 'Controllers'],
   443: ['Portal (HTTPS)', on('web')],
+  722: ['SSH for applying missed revisions, unless `network.catch_up` is `false`', 'Cluster hosts'],
   3306: ['MariaDB clients', on('mariadb')],
   4444: ['Galera state snapshot transfer (SST)', on('mariadb')],
   '4567-4568': [

@@ -26,6 +26,7 @@ const patterns = {
   backup: /^(src\/(actions\/archive|backup)|(templates|programs)\/backup)\//,
   members: /^(src\/actions|programs)\/members\/|^src\/cli\/node/,
   upgrade: /^(src\/actions|programs)\/upgrade\//,
+  revisions: /^(src\/(actions|config|operate)|programs)\/revisions\/|^(src|templates)\/catch-up\//,
   rotate: /^(src\/actions|programs)\/rotate\/|^src\/cli\/rotate/,
   uninstall: /^(src\/actions|programs)\/uninstall\/|^src\/cli\/uninstall/,
   adopt: /^(src\/(actions\/adopt|discover)|programs\/adopt)\//,

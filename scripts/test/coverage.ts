@@ -81,6 +81,7 @@ export const coverage: Readonly<Record<string, Coverage>> = {
   'release-upgrade': {minutes: 8, subjects: ['setup'], also: ['supervisor', 'volume', 'galera', 'hosts', 'vip']},
   'restore-parts': {minutes: 14, subjects: ['backup']},
   'rolling-reboot': {minutes: 8, subjects: ['upgrade'], also: ['lab']},
+  revisions: {minutes: 9, subjects: ['revisions'], also: ['setup', 'supervisor', 'vip']},
   rotate: {minutes: 22, subjects: ['rotate']},
   'second-factor-database': {minutes: 1, subjects: ['signIn']},
   'sign-in-providers': {minutes: 1, subjects: ['signIn']},

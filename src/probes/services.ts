@@ -32,6 +32,7 @@ import {
 import {judgeHost} from './host/judge.ts';
 import {hostProbe} from './host/read.ts';
 import {networkPingCommands} from './host/read-network-paths.ts';
+import {editedSettingsCommand} from './host/read-revision.ts';
 import {inventoryProbe} from './inventory.ts';
 import type {JudgeService} from './judge-types.ts';
 import {keepalivedChecks} from './keepalived/checks.ts';
@@ -106,6 +107,7 @@ export const watchedServices: {readonly [Id in ServiceId]: WatchedService<Id>} =
       hostFailedUnitsCommand(),
       hostQueuesCommand(),
       hostFirewallCommand,
+      editedSettingsCommand,
       userCheckLogsCommand,
       operationLockCommand,
       auditTailCommand,

@@ -142,6 +142,7 @@ function confHeard(recorded: HostTranscript, look: ReadCommand): HostTranscript[
 
 /** Commands that did not exist when the oldest scenes were recorded get the result of a host that has no such data. */
 const newer: ReadonlySet<string> = new Set([
+  'revision-backlog',
   'gluster-index',
   'gluster-index-count',
   'gluster-clients',

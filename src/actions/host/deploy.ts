@@ -12,6 +12,7 @@ import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {packageStep} from '../package-step.ts';
 import type {Phase, PhasePart} from '../phase.ts';
 import {distributionOn, plannedHosts, surveyOf} from '../platform.ts';
+import {catchUpSteps} from '../revisions/deploy-catch-up.ts';
 import {accountStep, accountsBeforePackages} from '../slurm/deploy-accounts.ts';
 import {mungeHosts} from '../slurm/deploy-munge.ts';
 import {localPackageFindings, localSourceSteps} from '../software/local-packages.ts';
@@ -65,6 +66,7 @@ function planPrepare(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       ])
       .concat(
         siteSteps(stage.id, snapshot, config),
+        plannedHosts(snapshot, config).flatMap((host) => catchUpSteps(stage.id, host, config)),
         config.nodes.controllers.flatMap((each) => loginLimitSteps(stage.id, each, snapshot, config)),
         config.nodes.controllers.flatMap(({hostname}) =>
           distributionOn(snapshot, hostname) === undefined ? [] : guardSteps(guardStage.id, hostname, config),

@@ -26,6 +26,7 @@ import {glusterMemberRecords} from '../../probes/glusterfs/member.findings.ts';
 import {glusterRepairRecords} from '../../probes/glusterfs/repair.findings.ts';
 import {glusterVolumeRecords} from '../../probes/glusterfs/volume.findings.ts';
 import {hostResourceRecords} from '../../probes/host/resources.findings.ts';
+import {revisionStateRecords} from '../../probes/host/revision.findings.ts';
 import {updateRecords} from '../../probes/host/updates.findings.ts';
 import {hostUpkeepRecords} from '../../probes/host/upkeep.findings.ts';
 import {keepalivedRecords} from '../../probes/keepalived/daemon.findings.ts';
@@ -49,6 +50,7 @@ export const chapters = {
     ...controllerRecords,
     ...hostResourceRecords,
     ...hostUpkeepRecords,
+    ...revisionStateRecords,
     ...updateRecords,
     ...clusterRecords,
     ...realUserRecords,

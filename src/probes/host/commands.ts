@@ -8,6 +8,7 @@ import type {SiteMount} from '../../engine/config/storage-schema.ts';
 import {addressesCommand} from '../keepalived/commands.ts';
 import {defineCommand, systemdManagerCommand} from '../read-kit.ts';
 import {unitShowCommand} from '../units.ts';
+import {backlogCommand} from './read-revision.ts';
 import {updateSummaryCommand} from './read-updates.ts';
 
 /** Pings a peer repeatedly until the first reply. Exit code 1 means no reply within one second. */
@@ -173,6 +174,7 @@ export function hostCommands(config: ClusterConfig): readonly ReadCommand[] {
     hostClockCommand(),
     hostTimeCommand(),
     hostMarkerFilesCommand(),
+    backlogCommand,
     hostTablesCommand(),
     updateSummaryCommand,
     addressesCommand,

@@ -25,6 +25,7 @@ import {
 } from './parse.ts';
 import {parseHostFiles} from './parse-system-files.ts';
 import {readNetworkPaths} from './read-network-paths.ts';
+import {backlogCommand, readRevision} from './read-revision.ts';
 import {querySiteMount, withMountTable} from './read-site-mounts.ts';
 import {parseUpdateSummary, updateSummaryCommand} from './read-updates.ts';
 import {parseUserChecks, withLogs} from './read-user-checks.ts';
@@ -55,6 +56,7 @@ async function readHost(reader: HostReader, config: ClusterConfig, signal: Abort
   const hostFiles = requiredOutput(results, catalogue.hostFilesCommand(), reader.host).stdout;
   const {readOnly, ...files} = parseHostFiles(hostFiles, reader.host);
   const markers = parseMarkerFiles(requiredOutput(results, catalogue.hostMarkerFilesCommand(), reader.host).stdout);
+  const revision = await readRevision(requiredOutput(results, backlogCommand, reader.host).stdout, reader, signal);
   const shown = requiredOutput(results, catalogue.hostUnitsCommand(), reader.host).stdout;
   const units = parseUnitShow(shown, catalogue.managedUnits, reader.host);
   const checked = requiredOutput(results, catalogue.userChecksCommand, reader.host).stdout;
@@ -77,6 +79,7 @@ async function readHost(reader: HostReader, config: ClusterConfig, signal: Abort
     timeSynchronised: synchronised(results, units.get('chrony.service'), reader),
     failedUnits: await failedUnits(results, reader, signal),
     units: [...units.values()],
+    ...(revision && {revision}),
     pendingRestarts: markers.pending,
     locked: markers.locked,
     ...(markers.orders.length === 0 ? {} : {orders: markers.orders}),

@@ -26,6 +26,7 @@ export const helperProcesses: Readonly<Record<string, (args: readonly string[]) 
   'compare-bricks': async () => (await import('../../controller/bricks/run-brick-helpers.ts')).runCompareBricks(),
   'repair-bricks': async () => (await import('../../controller/bricks/run-repair-helper.ts')).runRepairBricks(),
   'user-checks': async (args) => (await import('../../controller/user-checks/run-user-checks.ts')).runUserChecks(args),
+  'catch-up': async () => (await import('../../controller/catch-up/run-catch-up.ts')).runCatchUp(),
   'galera-peer': async () => (await import('../../controller/galera-recovery/run-recovery-peer.ts')).runRecoveryPeer(),
 };
 

@@ -3,6 +3,7 @@
 import type {BackupResult} from '../backup-results.ts';
 import type {Text} from '../message.ts';
 import type {PlannedChange} from '../planned-change.ts';
+import type {Backlog} from '../revisions.ts';
 import type {HostName} from '../service.ts';
 import type {UserCheckResult} from '../user-checks.ts';
 import type {UpdateFacts} from './updates.ts';
@@ -71,6 +72,11 @@ export type HostFacts = {
   readonly timeSynchronised: boolean | null;
   readonly failedUnits: readonly string[];
   readonly units: readonly UnitFacts[];
+  /** It is absent if the cluster has no revision of its configuration. `edited` is absent if it could not be read. */
+  readonly revision?: {
+    readonly backlog: Backlog;
+    readonly edited?: readonly {readonly path: string; readonly name: string}[];
+  };
   /** The restart markers in /var/lib/hpcha/pending. */
   readonly pendingRestarts: readonly string[];
   /** Leftovers of drills and of maintenance (docs/development/services.md#hosts). */
