@@ -2,6 +2,7 @@
 
 import type {ReactNode} from 'react';
 import {formatBytes, formatCount} from '../../../src/base/core/quantity.ts';
+import {quotaWarningPercent} from '../../../src/base/core/quotas.ts';
 import {type DiskUsage, getDiskUsage} from '../../shared/api/capacity.ts';
 import {momentText} from '../../shared/jobs/job-table.tsx';
 import {Panel} from '../../shared/kit/panel.tsx';
@@ -24,12 +25,29 @@ export function DiskPanel(): ReactNode {
   );
 }
 
-function Usage({usage: {path, bytes, entries, incomplete, volume}}: {readonly usage: DiskUsage}): ReactNode {
+function Quota({bytes, quotaBytes}: {readonly bytes: number; readonly quotaBytes: number}): ReactNode {
+  const t = useTranslate();
+  const percent = Math.floor((100 * bytes) / quotaBytes);
+  return (
+    <>
+      <p>{t('mine.quota', {percent, quota: formatBytes(quotaBytes)})}</p>
+      {percent >= quotaWarningPercent && (
+        <p role="alert">
+          <strong>{t(percent >= 100 ? 'mine.quota-full' : 'mine.quota-filling')}</strong>
+        </p>
+      )}
+    </>
+  );
+}
+
+function Usage({usage}: {readonly usage: DiskUsage}): ReactNode {
+  const {path, bytes, entries, incomplete, quotaBytes, volume} = usage;
   const t = useTranslate();
   const qualified = (amount: string): string => (incomplete === null ? amount : t('mine.at-least', {amount}));
   return (
     <div className={style['usage']}>
       <p className={style['amount']}>{qualified(formatBytes(bytes))}</p>
+      {quotaBytes !== undefined && <Quota bytes={bytes} quotaBytes={quotaBytes} />}
       <p className="mono">{path}</p>
       {incomplete !== null && <p>{t(incomplete === 'too-large' ? 'mine.too-large' : 'mine.unreadable')}</p>}
       <p className="quiet">{t('mine.entries', {count: qualified(formatCount(entries))})}</p>

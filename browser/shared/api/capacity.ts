@@ -22,6 +22,7 @@ const diskUsage = object({
   entries: z.number(),
   /** The reason why `bytes` and `entries` are only lower bounds, or null. */
   incomplete: maybe(string),
+  quotaBytes: z.optional(z.number()),
   volume: object({freeBytes: z.number(), totalBytes: z.number()}),
   measuredAt: timestamp,
 });

@@ -53,6 +53,15 @@ export const myOverviewTexts = {
     en: 'Some of its contents could not be read, and are not counted.',
     ko: '읽을 수 없는 항목은 합계에서 제외했습니다.',
   },
+  'mine.quota': {en: '{percent} % of your quota of {quota}', ko: '할당량 {quota} 중 {percent}% 사용'},
+  'mine.quota-filling': {
+    en: 'Your quota is almost used. Delete files and empty the trash before your jobs fail to write.',
+    ko: '할당량이 거의 찼습니다. 작업의 쓰기가 실패하기 전에 파일을 삭제하고 휴지통을 비우세요.',
+  },
+  'mine.quota-full': {
+    en: 'Your quota is used up. Delete files and empty the trash, or ask an administrator for more.',
+    ko: '할당량을 모두 사용했습니다. 파일을 삭제하고 휴지통을 비우거나 관리자에게 증설을 요청하세요.',
+  },
   'mine.volume': {en: 'Shared volume: {free} of {total} free', ko: '공유 볼륨: {total} 중 {free} 남음'},
   'mine.measured': {en: 'measured at {time}', ko: '{time}에 측정'},
 } as const satisfies Messages;

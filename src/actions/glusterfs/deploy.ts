@@ -21,6 +21,7 @@ import {distributionOn, plannedComputeNodes, surveyOf} from '../platform.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';
 import {siteStorage} from '../storage/deploy.ts';
+import {diskUsageSetup} from '../storage/deploy-quotas.ts';
 import {comparisonSteps} from './deploy-comparison.ts';
 import {mountSteps} from './deploy-mount.ts';
 import {nodeMountSteps} from './deploy-node-mount.ts';
@@ -60,7 +61,7 @@ function planStorage(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   const part = planGlusterfs(snapshot, config);
   return part.kind === 'refusal'
     ? part
-    : {...part, ...inSequence(part, siteStorage(snapshot, config))};
+    : {...part, ...inSequence(part, siteStorage(snapshot, config), diskUsageSetup(config))};
 }
 
 function planGlusterfs(snapshot: Snapshot, config: ClusterConfig): PhasePart {

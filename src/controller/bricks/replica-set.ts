@@ -38,7 +38,7 @@ export function setOf(sets: readonly (readonly Brick[])[], ownId: string): Repli
   return sets.flatMap((bricks) => bricks.filter(({id}) => id === ownId).map((own) => ({bricks, own})))[0] ?? null;
 }
 
-function storedValue(text: string, key: string): string | undefined {
+export function storedValue(text: string, key: string): string | undefined {
   return new RegExp(`^${key}=(.*)$`, 'm').exec(text)?.[1];
 }
 

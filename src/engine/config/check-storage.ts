@@ -8,6 +8,7 @@ import {homeRoot} from './portal-storage.ts';
 import type {ClusterConfig} from './schema.ts';
 import {
   hasGluster,
+  homesDirectory,
   isOnGluster,
   isReadOnly,
   isWithin,
@@ -37,6 +38,21 @@ export function checkStorage(config: ClusterConfig, report: Report): void {
   checkHomes(config, report);
   checkSlurmState(config, report);
   checkPortalRoots(config, report);
+  checkQuotas(config, report);
+}
+
+function checkQuotas(config: ClusterConfig, report: Report): void {
+  const {groups = {}, users = {}, default: fallback} = config.storage.quotas ?? {};
+  if (Object.keys(groups).length > 0 && !hasGluster(config))
+    report('error', ['storage', 'quotas', 'groups'], t('the directories of groups need the Gluster volume'));
+  const hasUserQuotas = fallback !== undefined || Object.keys(users).length > 0;
+  if (hasUserQuotas && siteMountOf(config, homesDirectory(config))?.root_squash === true)
+    report(
+      'error',
+      ['storage', 'quotas'],
+      t('with root_squash, the controllers cannot measure the home directories'),
+      t('set the quotas on the file server instead'),
+    );
 }
 
 function checkPortalRoots(config: ClusterConfig, report: Report): void {

@@ -3,6 +3,7 @@
 import * as z from 'zod';
 import {isPackageName} from '../../base/core/distribution.ts';
 import {glusterSchema} from './data-schema.ts';
+import {quotaSchema} from './quota-schema.ts';
 import {sharedPath} from './value-schemas.ts';
 
 const siteMountSchema = z.strictObject({
@@ -60,6 +61,7 @@ export const storageSchema = z.strictObject({
   homes: sharedPath
     .optional()
     .describe('Directory that contains the home directories. Default: home on the Gluster volume.'),
+  quotas: quotaSchema.optional(),
   slurm_state: sharedPath
     .optional()
     .describe(

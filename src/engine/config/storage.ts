@@ -18,6 +18,11 @@ export function homesDirectory({storage}: ClusterConfig): string {
   return storage.homes ?? `${storage.gluster.mount_point}/home`;
 }
 
+/** It contains the directory of each group that has a quota. */
+export function groupsDirectory({storage}: ClusterConfig): string {
+  return `${storage.gluster.mount_point}/groups`;
+}
+
 /** With the lease, the state is only imported from this directory and exported to it. */
 export function slurmStateDirectory({storage}: ClusterConfig): string {
   return storage.slurm_state ?? `${storage.gluster.mount_point}/slurm/state`;

@@ -10,6 +10,8 @@ export const diskUsageSchema = z.object({
   entries: z.number(),
   /** If this is set, `bytes` and `entries` are only lower bounds. */
   incomplete: z.enum(['too-large', 'unreadable']).nullable(),
+  /** It is absent if the directory has no quota. */
+  quotaBytes: z.number().optional(),
   /** The file system that all users share. */
   volume: z.object({freeBytes: z.number(), totalBytes: z.number()}),
   measuredAt: z.string(),

@@ -1,4 +1,5 @@
-// The route for a user's disk usage. A measurement loads the shared volume, so results are cached and few run at a time.
+// The route for a user's disk usage. A directory that the controller has not measured is walked, so results are
+// cached and few requests run at a time.
 
 import type {WebApp, WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
@@ -7,7 +8,7 @@ import {Turns} from '../helpers/user/turns.ts';
 import {createTtlCache} from '../metrics/ttl-cache.ts';
 import {type DiskUsage, diskUsageSchema} from './disk-usage.ts';
 
-const cacheMs = 10 * 60_000;
+const cacheMs = 60_000;
 const maxConcurrent = 2;
 
 export function addUsageRoute(app: WebApp, context: WebContext, ask: AsHelper): void {

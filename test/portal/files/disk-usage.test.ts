@@ -33,6 +33,17 @@ describe('the measurement', () => {
     expect(await measureUsage(place, generous)).toMatchObject({path: mount, bytes, entries: 7, incomplete: null});
   });
 
+  it("is taken from the controller's record with the quota, without a walk", async () => {
+    const own = {path: mount, bytes: 95, entries: 3, quotaBytes: 100, enforcedBytes: 100, measuredAt: 0};
+    const record = {directories: [{...own, path: outside.mount, bytes: 1}, own]};
+    expect(await measureUsage(place, {...generous, ms: 0}, record)).toMatchObject({
+      bytes: 95,
+      quotaBytes: 100,
+      incomplete: null,
+      measuredAt: '1970-01-01T00:00:00.000Z',
+    });
+  });
+
   it.each([
     [{entries: 6}, 6],
     [{depth: 2}, 6],

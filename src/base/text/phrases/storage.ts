@@ -1,8 +1,32 @@
-// The Korean translations of the phrases about the site's file systems.
+// The Korean translations of the phrases about the site's file systems and the disk quotas.
 
 import {definePhrases} from '../../core/message-catalogue.ts';
 
 export const storagePhrases = definePhrases(() => ({
+  'the directories of groups need the Gluster volume': '그룹 디렉터리에는 Gluster 볼륨이 필요합니다',
+  'with root_squash, the controllers cannot measure the home directories':
+    'root_squash에서는 컨트롤러가 홈 디렉터리의 사용량을 측정할 수 없습니다',
+  'set the quotas on the file server instead': '대신 파일 서버에서 쿼터를 설정하십시오',
+  'install the measurement of the disk usage': '디스크 사용량 측정 설치',
+  'set the disk quotas': '디스크 쿼터 설정',
+  'the disk usage on {host} was not read: {why}': '{host}의 디스크 사용량을 읽지 못했습니다: {why}',
+  'the measurement on {host} failed: {why}': '{host}에서 측정에 실패했습니다: {why}',
+  'No controller has measured the disk usage. That starts a minute after setup, unless the homes have root_squash.':
+    '디스크 사용량을 측정한 컨트롤러가 없습니다. 측정은 setup 1분 뒤에 시작되며, 홈이 root_squash이면 측정하지 않습니다.',
+  owner: '소유자',
+  'owner type': '구분',
+  user: '사용자',
+  group: '그룹',
+  usage: '사용량',
+  quota: '쿼터',
+  files: '파일 수',
+  'usage (GiB)': '사용량(GiB)',
+  'quota (GiB)': '쿼터(GiB)',
+  'Disk usage': '디스크 사용량',
+  'These are the latest measurements, whatever the period of the report.':
+    '보고 기간과 관계없이 가장 최근에 측정한 값입니다.',
+  enforced: '강제',
+  measured: '측정 시각',
   '{path} is listed twice': '{path}이(가) 두 번 지정되었습니다',
   'a mount on {path} would overlap {other}': '{path}에 마운트하면 {other}와(과) 겹칩니다',
   'choose another mount point': '다른 마운트 지점을 지정하십시오',

@@ -1,7 +1,8 @@
 // The `helper as` command. It serves one connection that systemd accepted, on stdin and stdout. It starts as root and
 // drops to the user's Unix account.
 
-import {writeSync} from 'node:fs';
+import {existsSync, openSync, readFileSync, writeSync} from 'node:fs';
+import {diskUsageFile, parseUsageRecord, type UsageRecord} from '../../../base/core/disk-usage.ts';
 import {HpchaError} from '../../../base/core/error.ts';
 import {stdioStream} from '../../../base/system/json-lines.ts';
 import {handleAppRequest} from '../../apps/launch.ts';
@@ -33,6 +34,7 @@ export type HandlerOptions = {
   readonly settings: WebSettings;
   readonly now: () => number;
   readonly mustBeMounted: boolean;
+  readonly readUsageRecord?: () => UsageRecord | undefined;
 };
 
 /** The directories that this user may access. */
@@ -52,7 +54,7 @@ export function createHandler(options: HandlerOptions): RequestHandler {
       case 'roots':
         return only(listRoots(location));
       case 'disk-usage':
-        return only(measureUsage(location));
+        return only(measureUsage(location, undefined, options.readUsageRecord?.()));
       case 'list':
         return only(listFolder(location, request));
       case 'stat':
@@ -132,7 +134,10 @@ export async function serveAs(options: AsHelperOptions): Promise<number> {
   }
   const {settings} = options;
   const now = (): number => Date.now();
-  const carry = {settings, now, mustBeMounted: options.mustBeMounted ?? true};
+  // Only root can open the record, which has the usage of all users.
+  const usageFd = existsSync(diskUsageFile) ? openSync(diskUsageFile, 'r') : undefined;
+  const readUsageRecord = () => (usageFd === undefined ? undefined : parseUsageRecord(readFileSync(usageFd, 'utf8')));
+  const carry = {settings, now, mustBeMounted: options.mustBeMounted ?? true, readUsageRecord};
   const wire = new Wire(stdioStream());
   await serveConnection(wire, {
     verify: makeVerifyToken({tokenKey: settings.tokenKey, cluster: settings.cluster, now}),

@@ -1,9 +1,11 @@
-// Adds up the disk usage of the user's first root directory, within limits of time, entries and depth.
+// The disk usage of the user's first root directory, from the controller's record. A directory that is not in it is
+// added up within limits of time, entries and depth.
 //
 // Gluster keeps no totals unless quotas are enabled, and needs a network round trip for each directory. A complete walk
 // of a large directory would therefore take minutes and slow down running jobs.
 
 import {type BigIntStats, lstatSync, opendirSync, statfsSync, statSync} from 'node:fs';
+import type {UsageRecord} from '../../../../base/core/disk-usage.ts';
 import {systemCode} from '../../../../base/core/system-code.ts';
 import type {DiskUsage} from '../../../files/disk-usage.ts';
 import {pathOf} from '../../../files/path-rules.ts';
@@ -15,21 +17,36 @@ const defaultLimits: UsageLimits = {ms: 3000, entries: 100_000, depth: 64};
 /** The unit of `st_blocks` (stat(2)). */
 const blockBytes = 512;
 
-export async function measureUsage(location: Location, limits = defaultLimits): Promise<DiskUsage> {
+export async function measureUsage(
+  location: Location,
+  limits = defaultLimits,
+  record?: UsageRecord,
+): Promise<DiskUsage> {
   const root = await openFolder(location, location.roots[0] ?? []);
   try {
-    const {bsize, bavail, blocks} = statfsSync(root.here);
+    const path = pathOf(root.names);
+    const recorded = record?.directories.find((each) => each.path === path);
+    const {bytes = null, entries = null, quotaBytes = null, measuredAt = 0} = recorded ?? {};
+    const known = {path, ...(quotaBytes !== null && {quotaBytes}), ...spaceOf(root)};
+    if (bytes !== null && entries !== null)
+      return {bytes, entries, incomplete: null, measuredAt: new Date(measuredAt).toISOString(), ...known};
     const walk = new UsageWalk(statSync(root.here, {bigint: true}), limits);
     await walk.addContents(root, 0);
-    return {
-      path: pathOf(root.names),
-      ...walk.totals,
-      volume: {freeBytes: bavail * bsize, totalBytes: blocks * bsize},
-      measuredAt: new Date().toISOString(),
-    };
+    return {...walk.totals, measuredAt: new Date().toISOString(), ...known};
   } finally {
     await root.close();
   }
+}
+
+/** In a directory whose quota is enforced, statfs reports that quota and its current use instead of the file system. */
+function spaceOf(root: HeldFolder): Pick<DiskUsage, 'volume'> & Partial<DiskUsage> {
+  const own = statfsSync(root.here);
+  const isMountPoint = statSync(root.here).dev !== statSync(root.at('..')).dev;
+  const {bsize, bavail, blocks} = isMountPoint ? own : statfsSync(root.at('..'));
+  const volume = {freeBytes: bavail * bsize, totalBytes: blocks * bsize};
+  if (own.blocks >= blocks) return {volume};
+  const [bytes, quotaBytes] = [(own.blocks - own.bfree) * own.bsize, own.blocks * own.bsize];
+  return {volume, bytes, quotaBytes, measuredAt: new Date().toISOString()};
 }
 
 class UsageWalk {
