@@ -12,7 +12,7 @@ const patterns = {
   galera:
     /^(src\/(actions|probes)|templates|programs)\/mariadb\/|^src\/(galera-|(cluster|core|monitor)\/.*(galera|mariadb))/,
   volume:
-    /^(src\/(actions|probes)|templates|programs)\/glusterfs\/|^src\/(bricks\/|(cluster|core|config)\/.*(gluster|brick))/,
+    /^(src\/(actions|probes)|templates|programs)\/glusterfs\/|^src\/(bricks\/|disks\/|(cluster|core|config)\/.*(gluster|brick))/,
   redis: /^(src\/(actions|probes)|templates|programs)\/redis\/|^src\/(cluster|core)\/.*redis/,
   vip: /^(src\/(actions|probes)|templates|programs)\/keepalived\/|^src\/cluster\/keepalived/,
   software: /^(src\/actions|templates|programs)\/software\//,

@@ -78,6 +78,7 @@ export const coverage: Readonly<Record<string, Coverage>> = {
   power: {minutes: 13, subjects: ['power']},
   'real-users': {minutes: 5, subjects: ['health'], also: ['diagnosis']},
   'redis-cluster': {minutes: 4, subjects: ['redis']},
+  quotas: {minutes: 5, subjects: ['siteStorage'], also: ['volume']},
   'release-upgrade': {minutes: 8, subjects: ['setup'], also: ['supervisor', 'volume', 'galera', 'hosts', 'vip']},
   'restore-parts': {minutes: 14, subjects: ['backup']},
   'rolling-reboot': {minutes: 8, subjects: ['upgrade'], also: ['lab']},

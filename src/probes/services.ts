@@ -31,6 +31,7 @@ import {
 } from './host/commands.ts';
 import {judgeHost} from './host/judge.ts';
 import {hostProbe} from './host/read.ts';
+import {diskUsageCommand} from './host/read-disk-warnings.ts';
 import {networkPingCommands} from './host/read-network-paths.ts';
 import {editedSettingsCommand} from './host/read-revision.ts';
 import {inventoryProbe} from './inventory.ts';
@@ -108,6 +109,7 @@ export const watchedServices: {readonly [Id in ServiceId]: WatchedService<Id>} =
       hostQueuesCommand(),
       hostFirewallCommand,
       editedSettingsCommand,
+      diskUsageCommand,
       userCheckLogsCommand,
       operationLockCommand,
       auditTailCommand,

@@ -21,11 +21,22 @@ const sacct = ['물리학과|kim', '=1+1|<img src=x>']
 const state = mkdtempSync(join(tmpdir(), 'hpcha-report-'));
 afterAll(() => rmSync(state, {recursive: true}));
 
-function controllers({accounting = sacct, down = []}: {accounting?: unknown; down?: string[]} = {}) {
+const diskUsage = readFileSync(new URL('../compat/disk-usage/usage-1.json', import.meta.url), 'utf8');
+
+function controllers({
+  accounting = sacct,
+  down = [],
+  disks = '',
+}: {
+  accounting?: unknown;
+  down?: string[];
+  disks?: string;
+} = {}) {
   const {source} = fakeControllers(
     (_, line) => {
       if (line.startsWith('date -d')) return String(Date.parse(`${line.split(' ')[2]}+09:00`) / 1000);
       if (line.startsWith('date')) return '2027-01-15T10:00:00 +0900\n';
+      if (line.endsWith('disk-usage.json')) return disks;
       if (line.startsWith('grep')) return history;
       return line.startsWith('sacct') ? accounting : '';
     },
@@ -36,6 +47,20 @@ function controllers({accounting = sacct, down = []}: {accounting?: unknown; dow
 
 const december = {from: '2026-12', to: '2026-12'};
 const read = (options = {}) => readReport(controllers(options), december, new AbortController().signal);
+
+it.each([
+  [{}, ['crash', 'kim', 'lee']],
+  [{user: 'kim', isUsageOnly: true}, ['kim']],
+  [{account: 'physics'}, undefined],
+])('the report of %j has the disk usage of %j', async (selection, names) => {
+  const report = await readReport(
+    controllers({disks: diskUsage}),
+    {...december, ...selection},
+    new AbortController().signal,
+  );
+  const section = documentOf(report, 'en').sections.find(({title}) => title === 'Disk usage');
+  expect(section?.rows.map(([name]) => name)).toEqual(names);
+});
 
 describe('the usage alone', () => {
   const job = (id: number, owner: string, tres: string) =>
@@ -71,7 +96,7 @@ describe('the usage alone', () => {
     expect(csv).toContain('"GPU hours","constructor hours","lsdyna hours","cost (USD)"');
     expect(csv).toContain('"lee",1,4,0,0,0,2,');
     expect(csv).not.toMatch(/Availability|Incidents|Drills/);
-    expect(calls.filter(({line}) => !/^(date|sacct|squeue)/.test(line))).toEqual([]);
+    expect(calls.filter(({line}) => !/^(date|sacct|squeue)|disk-usage/.test(line))).toEqual([]);
   });
 });
 
@@ -112,6 +137,7 @@ describe('a report', () => {
     const {warnings, sections} = documentOf(report, 'en');
     expect(warnings).toEqual([
       expect.stringContaining('usage is missing'),
+      expect.stringContaining('disk usage on server1'),
       expect.stringContaining('history on server1'),
     ]);
     expect(sections.map(({title}) => title)).toEqual(['Availability', 'Incidents', 'Drills', 'Backup verifications']);

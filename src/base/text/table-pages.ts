@@ -20,6 +20,7 @@ const pages = {
   software: {title: {en: 'software', ko: '소프트웨어'}, pauseMs: 60_000},
   users: {title: {en: 'users', ko: '사용자'}, command: 'user list'},
   updates: {title: {en: 'updates', ko: '업데이트'}, pauseMs: 10_000},
+  disks: {title: {en: 'disks', ko: '디스크'}, pauseMs: 30_000},
 } satisfies Readonly<Record<string, TablePage>>;
 
 export type TableTopic = keyof typeof pages;

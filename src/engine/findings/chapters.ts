@@ -25,6 +25,7 @@ import {controllerRecords} from '../../probes/controllers.findings.ts';
 import {glusterMemberRecords} from '../../probes/glusterfs/member.findings.ts';
 import {glusterRepairRecords} from '../../probes/glusterfs/repair.findings.ts';
 import {glusterVolumeRecords} from '../../probes/glusterfs/volume.findings.ts';
+import {quotaRecords} from '../../probes/host/quotas.findings.ts';
 import {hostResourceRecords} from '../../probes/host/resources.findings.ts';
 import {revisionStateRecords} from '../../probes/host/revision.findings.ts';
 import {updateRecords} from '../../probes/host/updates.findings.ts';
@@ -49,6 +50,7 @@ export const chapters = {
   controllers: {
     ...controllerRecords,
     ...hostResourceRecords,
+    ...quotaRecords,
     ...hostUpkeepRecords,
     ...revisionStateRecords,
     ...updateRecords,

@@ -8,6 +8,7 @@ import {uiText} from '../../base/text/console.ts';
 import {incidentText} from '../../base/text/incidents.ts';
 import {reportText} from '../../base/text/report.ts';
 import {findingText} from '../findings/catalogue.ts';
+import {diskSections} from './disk-section.ts';
 import type {Report, Usage} from './report.ts';
 import type {Cell, Column, ReportDocument, Section} from './tables.ts';
 import type {NamedFigures, UsageFigures} from './usage.ts';
@@ -25,6 +26,7 @@ export function documentOf(report: Report, language: Language): ReportDocument {
     warnings: report.problems.map((what) => reportText(language, 'incomplete', {what})),
     sections: [
       ...(report.usage === null ? [] : usageSections(report.usage, language)),
+      ...diskSections(report.disks, language),
       ...availabilitySections(report, language),
       ...eventSections(report, language),
     ],

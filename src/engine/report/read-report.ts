@@ -13,6 +13,7 @@ import {distinctVerifications} from '../incidents/record-history.ts';
 import {toPastOperation} from '../runner/audit/past-operations.ts';
 import {readAudit} from '../runner/audit/replicas.ts';
 import {mergeAudit} from '../runner/audit/verify.ts';
+import {readDisks} from '../workload/read-disks.ts';
 import {onAnyController, type SlurmClient, type WorkloadSource} from '../workload/slurm-client.ts';
 import {checkPeriod, type LocalMonth, monthsBetween, type PeriodOptions, periodBoundaries} from './period.ts';
 import {readHistories} from './read-history.ts';
@@ -41,11 +42,11 @@ export async function readReport(source: ReportSource, options: ReportOptions, s
     selection: [options.account, options.user].filter((name) => name !== undefined).join(' / '),
   };
   if (options.isUsageOnly === true) {
-    const usage = await usageOrProblem(source, months, options, signal);
+    const usage = await readAllUsage(source, months, options, signal);
     return {...heading, ...usage, availability: null, incidents: null, verifications: null, drills: null};
   }
   const [usage, {histories, problems}, drills] = await Promise.all([
-    usageOrProblem(source, months, options, signal),
+    readAllUsage(source, months, options, signal),
     readHistories(source.config, source.transport, signal),
     readDrills(source, signal),
   ]);
@@ -54,7 +55,7 @@ export async function readReport(source: ReportSource, options: ReportOptions, s
   const verifications = distinctVerifications(histories.flatMap((history) => history.verifications));
   return {
     ...heading,
-    usage: usage.usage,
+    ...usage,
     availability: ifRecorded(
       months.map(({name, from, until}) => ({
         month: name,
@@ -91,6 +92,22 @@ async function readCalendar(
   for (const boundary of boundaries) seconds.push(Number(await date('-d', boundary, '+%s')));
   const months = monthsBetween(boundaries, seconds);
   return {months, zoneOffsetMinutes: (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes))};
+}
+
+/** Directories belong to no Slurm account, so the report of an account has none. */
+async function readAllUsage(
+  source: WorkloadSource,
+  months: readonly LocalMonth[],
+  options: UsageOptions,
+  signal: AbortSignal,
+): Promise<Pick<Report, 'usage' | 'disks' | 'problems'>> {
+  const [jobs, {disks, problems}] = await Promise.all([
+    usageOrProblem(source, months, options, signal),
+    options.account === undefined ? readDisks(source, signal) : {disks: null, problems: []},
+  ]);
+  const users = options.user?.split(',');
+  const selected = disks?.filter(({kind, name}) => users === undefined || (kind === 'user' && users.includes(name)));
+  return {usage: jobs.usage, disks: selected ?? null, problems: [...jobs.problems, ...problems]};
 }
 
 async function usageOrProblem(

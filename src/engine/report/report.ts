@@ -5,6 +5,7 @@ import type {Incident} from '../../base/core/incident.ts';
 import type {Text} from '../../base/core/message.ts';
 import type {Instant} from '../../base/core/reading.ts';
 import type {Availability} from '../incidents/merge-history.ts';
+import type {DiskFigures} from '../workload/read-disks.ts';
 import type {NamedFigures, UsageFigures} from './usage.ts';
 
 export type Usage = {
@@ -38,6 +39,8 @@ export type Report = {
   /** The users and accounts to which the usage is restricted, as a text for the title. It is empty for all. */
   readonly selection: string;
   readonly usage: Usage | null;
+  /** The latest measurements, whatever the period. */
+  readonly disks?: readonly DiskFigures[] | null;
   readonly availability: readonly ({readonly month: string} & Availability)[] | null;
   readonly incidents: readonly Incident[] | null;
   readonly verifications: readonly BackupVerification[] | null;

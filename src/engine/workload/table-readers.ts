@@ -2,6 +2,7 @@
 
 import type {Table} from '../../base/core/table.ts';
 import type {TableTopic} from '../../base/text/table-pages.ts';
+import {readDiskTable} from './read-disks.ts';
 import {readLicenseTable} from './read-license-table.ts';
 import {readSoftware} from './read-software.ts';
 import {readPartitionTable, readQosTable, readReservationTable, readShareTable} from './read-tables.ts';
@@ -28,6 +29,7 @@ export const tableReaders: Readonly<Record<TableTopic, TableReader>> = {
   partitions: fromSlurm(readPartitionTable),
   reservations: fromSlurm(readReservationTable),
   qos: fromAccounting(readQosTable),
+  disks: readDiskTable,
   fairshare: fromAccounting(readShareTable),
   licenses: fromSlurm(readLicenseTable),
   software: readSoftware,

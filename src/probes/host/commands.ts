@@ -8,6 +8,7 @@ import type {SiteMount} from '../../engine/config/storage-schema.ts';
 import {addressesCommand} from '../keepalived/commands.ts';
 import {defineCommand, systemdManagerCommand} from '../read-kit.ts';
 import {unitShowCommand} from '../units.ts';
+import {diskWarningsCommands} from './read-disk-warnings.ts';
 import {backlogCommand} from './read-revision.ts';
 import {updateSummaryCommand} from './read-updates.ts';
 
@@ -179,5 +180,6 @@ export function hostCommands(config: ClusterConfig): readonly ReadCommand[] {
     updateSummaryCommand,
     addressesCommand,
     userChecksCommand,
+    ...diskWarningsCommands(config),
   ];
 }

@@ -24,6 +24,7 @@ import {
   parseTables,
 } from './parse.ts';
 import {parseHostFiles} from './parse-system-files.ts';
+import {diskWarningsFact} from './read-disk-warnings.ts';
 import {readNetworkPaths} from './read-network-paths.ts';
 import {backlogCommand, readRevision} from './read-revision.ts';
 import {querySiteMount, withMountTable} from './read-site-mounts.ts';
@@ -66,6 +67,7 @@ async function readHost(reader: HostReader, config: ClusterConfig, signal: Abort
     ...files,
     ...(updates && {updates}),
     ...(userChecks.length === 0 ? {} : {userChecks}),
+    ...diskWarningsFact(results, config, reader.host),
     disks: parseDisks(
       requiredOutput(results, catalogue.hostDisksCommand(config), reader.host).stdout,
       readOnly,

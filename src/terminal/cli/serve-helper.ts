@@ -24,6 +24,7 @@ export const helperProcesses: Readonly<Record<string, (args: readonly string[]) 
   'hold-brick': async () => (await import('../../controller/bricks/run-brick-helpers.ts')).runHoldBrick(),
   'settle-bricks': async () => (await import('../../controller/bricks/run-brick-helpers.ts')).runSettleBricks(),
   'compare-bricks': async () => (await import('../../controller/bricks/run-brick-helpers.ts')).runCompareBricks(),
+  'measure-disks': async (args) => (await import('../../controller/disks/run-measure-disks.ts')).runMeasureDisks(args),
   'repair-bricks': async () => (await import('../../controller/bricks/run-repair-helper.ts')).runRepairBricks(),
   'user-checks': async (args) => (await import('../../controller/user-checks/run-user-checks.ts')).runUserChecks(args),
   'catch-up': async () => (await import('../../controller/catch-up/run-catch-up.ts')).runCatchUp(),

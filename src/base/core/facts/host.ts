@@ -1,6 +1,7 @@
 // What the probes read about a host itself: its reachability, its operating system, its disks and its systemd units.
 
 import type {BackupResult} from '../backup-results.ts';
+import type {UsageRecord} from '../disk-usage.ts';
 import type {Text} from '../message.ts';
 import type {PlannedChange} from '../planned-change.ts';
 import type {Backlog} from '../revisions.ts';
@@ -100,4 +101,6 @@ export type HostFacts = {
   readonly portGuardMissing?: true;
   /** It is absent if the user checks do not run on this host. */
   readonly userChecks?: readonly UserCheckResult[];
+  /** It is absent without quotas, and until this host has measured the disk usage. */
+  readonly diskWarnings?: UsageRecord;
 };

@@ -71,6 +71,7 @@ export const commandGroups: readonly CommandGroup[] = [
       'licenses',
       'user',
       'software',
+      'disks',
       'exec',
       'report',
     ],

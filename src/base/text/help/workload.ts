@@ -81,6 +81,13 @@ export const workloadHelp: HelpTable = {
     },
     examples: ['licenses'],
   },
+  disks: {
+    summary: {
+      en: 'show the disk usage and quotas of users and groups',
+      ko: '사용자와 그룹의 디스크 사용량과 쿼터 표시',
+    },
+    examples: ['disks', 'disks --json'],
+  },
   report: {
     summary: {en: 'report usage, availability and incidents', ko: '사용량, 가용성, 장애 보고서 작성'},
     description: {
