@@ -58,11 +58,11 @@ it('refuses a job that can never run, and accepts one for a partition that is on
 it('a job waits for seats that are taken outside Slurm, is measured, causes a mail, and is charged', async () => {
   const count = (seats: string) => onControllers(`echo ${seats} >/tmp/seats; systemctl start hpcha-licenses.service`);
   await count('5');
-  const busy = await on(lab, 'server1', `${submit} -L lsdyna:2 --wrap 'timeout 60 sha1sum /dev/zero'`);
+  const busy = await on(lab, 'server1', `${submit} -L lsdyna:2 --wrap 'timeout 240 sha1sum /dev/zero'`);
   const idle = await on(
     lab,
     'server1',
-    `${submit} -L lsdyna:2 -J '학습; $(id)' --mail-type=END --mail-user=kim@example.org --wrap 'sleep 60'`,
+    `${submit} -L lsdyna:2 -J '학습; $(id)' --mail-type=END --mail-user=kim@example.org --wrap 'sleep 240'`,
   );
   await expect
     .poll(async () => (await json('licenses')).licenses, soon)
