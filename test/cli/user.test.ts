@@ -13,7 +13,7 @@ import {runProgram} from '../../src/terminal/cli/program.ts';
 import {publicKey} from '../actions/people/keys.ts';
 import {fakeIo} from './fake-io.ts';
 
-const onHosts: Record<string, number> = {park: 1_234_501_103, local: 1000};
+const onHosts: Record<string, number> = {park: 1_234_501_103, local: 1000, mysql: 102};
 
 vi.mock('../../src/terminal/cli/host-accounts.ts', async (original) => ({
   ...(await original()),
@@ -108,6 +108,7 @@ it.each([
   [['add', 'Kim Lee'], 'lower-case'],
   [['add', 'kim', '--ssh-key', publicKey(3)], 'already has the user kim'],
   [['add', 'gone'], 'user enable gone'],
+  [['add', 'mysql', '--directory'], 'system account'],
   [['add', 'park'], 'add --directory'],
   [['add', 'local'], 'add --uid 1000'],
   [['add', 'yuna', '--directory'], 'do not find'],

@@ -5,7 +5,7 @@ import {resolve} from 'node:path';
 import {isDeepStrictEqual} from 'node:util';
 import * as z from 'zod';
 import {inputError} from '../../actions/input-validation.ts';
-import type {PersonState} from '../../base/core/people.ts';
+import {firstPersonalUid, type PersonState} from '../../base/core/people.ts';
 import {sshPublicKey} from '../../base/core/ssh-public-key.ts';
 import {unixNamePattern} from '../../base/core/unix-name.ts';
 import {roles} from '../../base/core/web/accounts.ts';
@@ -114,6 +114,8 @@ async function chooseUid(
 ) {
   const accounts = await readHostAccounts(io, options, loaded, name);
   const {uidOfName} = accounts;
+  if (uidOfName !== undefined && uidOfName < firstPersonalUid)
+    throw inputError(name, t('this is the name of a system account; choose another one'));
   if (isFromDirectory) {
     if (uidOfName === undefined) throw inputError(name, t('the controllers do not find this user in a directory'));
     return undefined;

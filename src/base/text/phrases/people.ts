@@ -40,6 +40,7 @@ export const peoplePhrases = definePhrases(() => ({
   'for the same person, run hpcha-tui user enable {name}; for another person, choose another name':
     '같은 사람이면 hpcha-tui user enable {name} 명령을 실행하고, 다른 사람이면 다른 이름을 쓰십시오',
   'the file has no literal entry for this user': '파일에 이 사용자의 이름을 그대로 적은 항목이 없습니다',
+  'this is the name of a system account; choose another one': '시스템 계정의 이름입니다. 다른 이름을 쓰십시오',
   'no such user': '그런 사용자가 없습니다',
   'a user name has up to 32 lower-case letters, digits and _ . -, and begins with a letter or _':
     '사용자 이름은 32자 이하의 영문 소문자, 숫자, _ . -로 이루어지며 영문자나 _로 시작해야 합니다',
