@@ -59,6 +59,7 @@ export const coverage: Readonly<Record<string, Coverage>> = {
   machines: {minutes: 3, subjects: ['runner', 'lab'], also: ['upgrade', 'diagnosis']},
   maintenance: {minutes: 9, subjects: ['maintenance'], also: ['vip', 'redis', 'slurm']},
   migration: {minutes: 14, subjects: ['setup'], also: ['supervisor', 'volume', 'galera']},
+  'month-of-work': {minutes: 14, subjects: ['people'], also: ['slurm', 'volume', 'alerts']},
   networks: {minutes: 7, subjects: ['hosts', 'vip'], also: ['diagnosis']},
   'node-add': {minutes: 10, subjects: ['members'], also: ['volume', 'galera']},
   'node-health': {minutes: 9, subjects: ['health'], also: ['slurm']},
