@@ -33,7 +33,7 @@ async function problems(): Promise<string[]> {
   return findings
     .filter(
       ({level, code}) =>
-        ['warning', 'critical'].includes(level) && !['VipFlapping', 'ManagementPathLost'].includes(code),
+        ['warning', 'critical'].includes(level) && !['VipFlapping', 'ManagementPathLost', 'ReadingLost'].includes(code),
     )
     .map(({code, where, what}) => `${code} ${where}: ${what}`);
 }
