@@ -30,8 +30,8 @@ export const quotaRecords = defineFindings({
       ko: '경고: 사용자나 그룹의 디렉터리가 storage.quotas에 지정한 쿼터의 90%에 도달한 경우.',
     },
     advice: {
-      en: 'Run `hpcha-tui disks`. Ask the owner to delete files, or raise the quota in `storage.quotas`.',
-      ko: '`hpcha-tui disks`로 확인한 뒤 소유자에게 파일 삭제를 요청하거나 `storage.quotas`에서 쿼터를 늘리십시오.',
+      en: 'Ask the owner to delete files, or raise the quota in `storage.quotas`.',
+      ko: '소유자에게 파일 삭제를 요청하거나 `storage.quotas`에서 쿼터를 늘리십시오.',
     },
     when: onDirectories(isFilling, (each) => `${each.name} ${quotaPercent(each)}%`),
   },
