@@ -4,10 +4,11 @@
 import {expect, it} from 'vitest';
 import {lifecyclePlans} from './support/sample-plans.ts';
 
-const glusterfs = 'glusterfs-daemon glusterfs-peers glusterfs-names glusterfs-volume glusterfs-mount glusterfs-nodes';
+const glusterfs = `glusterfs-daemon glusterfs-peers glusterfs-names glusterfs-volume glusterfs-mount glusterfs-nodes
+  storage-usage storage-quotas`;
 const mariadb = 'mariadb-server mariadb-replication mariadb-accounts mariadb-join mariadb-restart mariadb-recovery';
-const lease = `slurm-lease-new-disks slurm-lease-resume slurm-lease-members slurm-lease-start slurm-lease-restart
-  slurm-lease-disks`;
+const lease = `slurm-job-services slurm-lease-new-disks slurm-lease-resume slurm-lease-members slurm-lease-start
+  slurm-lease-restart slurm-lease-disks`;
 const mariadbToTls = mariadb.replace('mariadb-recovery', 'mariadb-tls mariadb-tls-restart mariadb-recovery');
 const stateImport = 'slurm-state-stop slurm-state slurm-state-fence';
 const slurmDaemons = `slurm-primary slurm-standbys slurm-nodes slurm-restart-accounting slurm-restart
@@ -37,7 +38,8 @@ const expectedOrder: Readonly<Record<keyof typeof lifecyclePlans, string>> = {
   'node remove, a live controller': `
     preflight leave-vip leave-slurm leave-redis leave-mariadb leave-gluster members-retire prepare port-guard
     members-bricks members-heal ${glusterfs} ${mariadb} redis-files redis-start redis-sentinels redis-settings
-    members-redis redis-restart slurm-try slurm-ground slurm-munge slurm-state members-slurmctld members-slurmdbd
+    members-redis redis-restart slurm-try slurm-ground slurm-munge
+    slurm-job-services slurm-state members-slurmctld members-slurmdbd
     slurm-accounting slurm-cluster ${slurmDaemons} vip-files vip-members vip-first vip-others vip-reload web-files
     ${web} ${verify}`,
   'node remove, a compute node': `
@@ -47,7 +49,8 @@ const expectedOrder: Readonly<Record<keyof typeof lifecyclePlans, string>> = {
   'node remove, without accounting and with the primary slurmctld masked': `
     preflight leave-vip leave-slurm leave-redis leave-gluster members-retire prepare port-guard members-bricks
     members-heal ${glusterfs} redis-files redis-start redis-sentinels redis-settings members-redis redis-restart
-    slurm-try slurm-ground slurm-munge slurm-state members-slurmctld members-slurmdbd slurm-primary slurm-standbys
+    slurm-try slurm-ground slurm-munge
+    slurm-job-services slurm-state members-slurmctld members-slurmdbd slurm-primary slurm-standbys
     slurm-nodes slurm-restart slurm-restart-nodes slurm-nodes-ready user-checks vip-files vip-members vip-first
     vip-others vip-reload ${verify} members-garb`,
   adopt: `
@@ -64,7 +67,7 @@ const expectedOrder: Readonly<Record<keyof typeof lifecyclePlans, string>> = {
     ${slurmDaemons} ${verify} adopt-accounts adopt-end`,
   'upgrade, the first controller': `
     upgrade-fetch backup-program backup-take backup-problems leave-vip leave-record leave-slurm leave-redis
-    leave-mariadb leave-gluster upgrade-packages`,
+    leave-mariadb leave-gluster upgrade-packages upgrade-renewed`,
   'upgrade --to, installation': `
     upgrade-fetch backup-program backup-take backup-problems upgrade-healed upgrade-queue upgrade-nodes
     stop-keepalived stop-web-front stop-web-services stop-slurmctld stop-slurmdbd stop-mariadb stop-mariadb-record
