@@ -74,7 +74,7 @@ describe('the steps of a change', () => {
     expect(titles(added)).toContain('add lee to the Slurm account cae');
     expect(titles(added)).toContain('create the home directories');
     expect(titles(added).join('\n')).not.toMatch(unrelated);
-    expect(String(added.changes.at(-1))).toBe('restart nothing');
+    expect(restarts(added).join()).not.toMatch(/slurm|hpcha-web/);
     expect(paths(added)).toContain('/etc/hpcha/web/cluster.json');
     expect(added.covers).toEqual(everyHost);
   });

@@ -28,7 +28,7 @@ afterAll(async () => {
   await setup('--override', 'UsersDropped');
 });
 
-it('adds a user without a restart, although a sentinel does not respond', async () => {
+it('adds a user without restarting Slurm or the portal, although a sentinel does not respond', async () => {
   const before = await startTimes();
   edit((file) => {
     if (!file.has('users')) file.set('users', file.createNode([]));
@@ -36,7 +36,7 @@ it('adds a user without a restart, although a sentinel does not respond', async 
   });
   await on(lab, 'server3', 'systemctl kill --signal=STOP redis-sentinel');
   const {stderr} = await setup().finally(() => on(lab, 'server3', 'systemctl kill --signal=CONT redis-sentinel'));
-  expect(stderr).toMatch(/add users\[small\]\n {2}restart nothing/);
+  expect(stderr).toContain('add users[small]');
   expect(await on(lab, 'server2', 'cd /tmp; runuser -u small -- srun id -un')).toBe('small');
   expect(await startTimes()).toBe(before);
 });

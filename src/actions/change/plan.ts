@@ -146,7 +146,7 @@ function buildPlan(context: ChangeContext, wanted: Deployment, affected: Affecte
   const unknown = new Set(covers.filter((host) => !known.has(host)));
   return {
     action: 'setup',
-    title: t('change {cluster}', {cluster: config.cluster.name}),
+    title: t('reconfigure {cluster}', {cluster: config.cluster.name}),
     ...planBasics(config, changing, overrides),
     stages,
     steps: stages.flatMap(({id}) => byStage.get(id) ?? []),

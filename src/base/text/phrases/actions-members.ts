@@ -5,7 +5,7 @@ import {definePhrases} from '../../core/message-catalogue.ts';
 export const actionsMembersPhrases = definePhrases(() => ({
   'No data. The cluster cannot tolerate another controller failure until the run finishes. Slurm accepts no new jobs for several seconds; running jobs continue.':
     '데이터는 잃지 않습니다. 실행이 끝날 때까지 다른 컨트롤러의 장애는 허용되지 않습니다. Slurm은 몇 초간 새 작업을 받지 않으며 실행 중인 작업은 계속됩니다.',
-  'change {cluster}': '{cluster} 변경',
+  'reconfigure {cluster}': '{cluster}에 변경 적용',
   'add {setting}': '{setting} 추가',
   'set {setting}': '설정: {setting}',
   'change {setting}': '변경: {setting}',
