@@ -121,7 +121,7 @@ export const clusterRecords = defineFindings({
     en: 'The user check {name} takes {seconds} s instead of the usual {usual} s ({hosts}).{clues}',
     ko: '사용자 점검 {name}에 평소 {usual}초가 걸리지만 지금은 {seconds}초가 걸립니다({hosts}).{clues}',
     rule: {
-      en: 'Warning if a user check has taken more than 5 s and ten times its median, three times in a row, and no other finding can explain it.',
+      en: 'Warning if a user check has taken more than 5 s and 10 times its median, three times in a row, and no other finding can explain it.',
       ko: '경고: 사용자 점검이 세 번 연속으로 5초와 중앙값의 10배를 모두 넘겼고 다른 진단 항목으로 설명되지 않는 경우.',
     },
     advice: {

@@ -33,7 +33,7 @@ describe('setup', () => {
     const started = steps.flatMap(({on, operation}) =>
       on === 'server3' && operation.kind === 'unit' ? operation.unit : [],
     );
-    expect(started).toEqual(['hpcha-etcd.service', 'hpcha-slurm-store.service']);
+    expect(started).toEqual(['hpcha-etcd.service', 'hpcha-slurm-store.service', 'hpcha-host-report.socket']);
     expect(fileOn(steps, 'node001', '/etc/hpcha-fence.nft')).toContain('ip saddr { 10.0.0.101, 10.0.0.102 }');
   });
 
