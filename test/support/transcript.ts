@@ -74,6 +74,7 @@ function replayReader(host: HostName, recorded: HostTranscript | undefined, give
       recorded.looks[look.argv.join(' ')] ??
       unitsHeard(recorded, look) ??
       confHeard(recorded, look) ??
+      userChecksHeard(recorded, look) ??
       newerThan(recorded, look);
     if (said === undefined) throw new Error(`${host} was never asked ${look.argv.join(' ')}`);
     if ('error' in said) throw thrown(host, said);
@@ -129,6 +130,12 @@ function unitsHeard(recorded: HostTranscript, look: ReadCommand): HostTranscript
   }
   const blocks = look.argv.slice(cut + 1).map((unit) => heard.get(unit));
   return blocks.includes(undefined) ? undefined : {exitCode: 0, stdout: `${blocks.join('\n\n')}\n`, stderr: ''};
+}
+
+/** The command lists a file for each user check, and a scene has those of its time. */
+function userChecksHeard(recorded: HostTranscript, look: ReadCommand): HostTranscript['looks'][string] | undefined {
+  if (!look.name.startsWith('user-check')) return undefined;
+  return Object.entries(recorded.looks).find(([asked]) => asked.includes(String(look.argv[3])))?.[1];
 }
 
 /** The scenes contain the relevant lines of slurm.conf without the file name prefix. */
