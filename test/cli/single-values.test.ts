@@ -39,10 +39,12 @@ describe('a flag that takes one value', () => {
         '--compute',
         '--config',
         '--controllers',
+        '--group',
         '--login',
         '--override',
         '--skip-phase',
         '--skip-test',
+        '--ssh-key',
         '--witness',
       ],
     ]);

@@ -13,7 +13,7 @@ export const peoplePhrases = definePhrases(() => ({
     'SSSD에는 앞뒤에 공백이 없는 한 줄의 비밀번호가 필요합니다',
   'All sessions, processes and jobs of {users}.': '{users}의 모든 세션, 프로세스, 작업.',
   'write the ssh keys of the users, and the list of disabled users': '사용자의 ssh 키와 비활성 사용자 목록 쓰기',
-  'lock the accounts of disabled users, and unlock the others': '비활성 사용자의 계정 잠금과 나머지 계정의 잠금 해제',
+  'lock the accounts of disabled users, and unlock the others': '비활성 계정 잠금과 나머지 계정의 잠금 해제',
   "configure sshd for the users' keys and for disabled users": '사용자의 키와 비활성 사용자에 맞게 sshd 설정',
   'kill the sessions and processes of disabled users': '비활성 사용자의 세션과 프로세스 종료',
   'write the settings of the directory': '디렉터리 서비스 설정 쓰기',
@@ -23,8 +23,7 @@ export const peoplePhrases = definePhrases(() => ({
   'Slurm: withdraw access': 'Slurm: 접근 권한 회수',
   'Slurm: users without an account': 'Slurm: 어카운트가 없는 사용자',
   'cancel the jobs and scrontab entries of disabled users': '비활성 사용자의 작업과 scrontab 항목 취소',
-  'give every user an association, and delete those of removed users':
-    '모든 사용자에게 Slurm 연결 부여와 제거된 사용자의 연결 삭제',
+  'give every user an association, and delete those of removed users': 'Slurm 연결 부여와 제거된 사용자의 연결 삭제',
   'Web: portal users': '웹: 포털 사용자',
   'create, disable and delete portal users': '포털 사용자 생성, 비활성화, 삭제',
   disabled: '비활성',
