@@ -55,8 +55,8 @@ export const realUserRecords = defineFindings({
       ko: '경고: 한 노드나 파티션에서 작업 세 개 이상이 연속으로 10초 안에 같은 종료 코드로 실패하고, 사용자 세 명 이상이 영향을 받거나 같은 스크립트가 그동안 다른 노드에서는 동작하는 경우.',
     },
     advice: {
-      en: 'Read the output of that job with `hpcha-tui jobs ID --print stdout`. Drain a faulty node, because it attracts all waiting jobs.',
-      ko: '`hpcha-tui jobs ID --print stdout`으로 해당 작업의 출력을 확인하십시오. 문제가 있는 노드는 대기 작업을 모두 끌어가므로 드레인하십시오.',
+      en: 'Read the output file of that job, which `scontrol show job ID` names. Drain a faulty node, because it attracts all waiting jobs.',
+      ko: '`scontrol show job ID`에 나오는 해당 작업의 출력 파일을 확인하십시오. 문제가 있는 노드는 대기 작업을 모두 끌어가므로 드레인하십시오.',
     },
     incident: {impairs: 'run'},
   },
@@ -68,8 +68,8 @@ export const realUserRecords = defineFindings({
       ko: '경고: Slurm이 실패 후 작업을 보류한 경우, 제한에 포함되는 실행 중 작업이 없는데도 코어 하나짜리 작업이 제한에 걸린 경우, 또는 여러 사용자의 작업이 같은 제한을 넘는 경우.',
     },
     advice: {
-      en: '`hpcha-tui jobs ID` explains the reason. Correct the limit, or release or cancel the jobs.',
-      ko: '`hpcha-tui jobs ID`로 대기 이유를 확인하십시오. 제한을 수정하거나 작업의 보류를 해제하거나 취소하십시오.',
+      en: 'Compare `scontrol show job ID` with the limit that its reason names. Correct the limit, or release or cancel the jobs.',
+      ko: '`scontrol show job ID`의 요청량을 대기 이유에 나온 제한과 비교하십시오. 제한을 수정하거나 작업의 보류를 해제하거나 취소하십시오.',
     },
     incident: {impairs: 'run'},
   },

@@ -54,7 +54,9 @@ describe('the action menu', () => {
   });
 
   it.each(terminalForms(['munge']))('$id builds a valid command line', (form) => {
-    const input = Object.fromEntries(form.fields.map(({name, choices}) => [name, choices?.at(-1) ?? 'value']));
+    const input = Object.fromEntries(
+      form.fields.map(({name, kind, choices}) => [name, kind === 'flag' || (choices?.at(-1) ?? 'value')]),
+    );
     expect(readLine(commandWords(form, input).join(' '), buildSummary())).toMatchObject({
       kind: 'terminal',
       isReadOnly: form.terminal?.isReadOnly ?? false,

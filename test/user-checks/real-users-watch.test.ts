@@ -13,7 +13,7 @@ vi.mock('../../src/controller/user-checks/explain.ts', () => ({
 vi.mock('../../src/controller/user-checks/this-host.ts', () => ({
   runsSlurmctld: () => true,
   isOperationRunning: () => false,
-  textOf: () => '',
+  textOf: () => JSON.stringify({format: 1, active: [], inactive: ['left'], loginHosts: ['server1', 'server2']}),
 }));
 
 function cluster(files = {}) {
@@ -39,7 +39,6 @@ function cluster(files = {}) {
     ...{host: 'server1', user: 'probe', checks: realUserChecks, logins: {own: {address: 'server1'}}},
     slurm: {bin: '', logs: host.root},
     homes: {directory: `${host.root}/homes`},
-    people: {active: [], inactive: ['left'], loginHosts: ['server1', 'server2']},
   });
   const round = async () => (await probe.run([])).filter(({error}) => error !== undefined);
   return {...host, round};

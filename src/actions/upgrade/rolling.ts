@@ -11,7 +11,7 @@ import {hostnames} from '../hostnames.ts';
 import {planMaintenance} from '../maintenance.ts';
 import {inSequence, noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {distributionOn, plannedHosts, surveyOf} from '../platform.ts';
-import {progressMarkers} from '../progress-markers.ts';
+import {progressMarkers, runOnce} from '../progress-markers.ts';
 import {timeouts} from '../timeouts.ts';
 import type {UpgradeContext} from './input.ts';
 import {nodesUpgradedMarker, planNodeUpgrade} from './nodes.ts';
@@ -107,8 +107,8 @@ function planControllerUpgrade(context: UpgradeContext, {host, pending, nodes, d
           ...liveUpgradeSteps(host),
           restartDaemonsStep(context.config, host, 'restarted'),
           ...decideRebootSteps(context, host),
+          {on: host, title: t('record the progress'), operation: runOnce('renewed')},
         ]),
-        recordProgress('renewed', [host]),
       ),
       ...planFields(context.config),
       continues: true,

@@ -3,10 +3,13 @@
 import {defineFindings} from '../../base/core/finding-record.ts';
 
 const upgradeAdvice = {
-  check: {en: '`hpcha-tui updates` lists the hosts.', ko: '`hpcha-tui updates`로 호스트별 내용을 확인하십시오.'},
+  check: {
+    en: 'Check `apt list --upgradable` on those hosts.',
+    ko: '해당 호스트에서 `apt list --upgradable`을 확인하십시오.',
+  },
   remedy: {
-    en: 'Run `hpcha-tui upgrade --reboot --if-needed`.',
-    ko: '`hpcha-tui upgrade --reboot --if-needed`를 실행하십시오.',
+    en: '`hpcha-tui updates` lists the hosts. Run `hpcha-tui upgrade --reboot --if-needed`.',
+    ko: '`hpcha-tui updates`로 호스트별 내용을 확인하고 `hpcha-tui upgrade --reboot --if-needed`를 실행하십시오.',
   },
 };
 

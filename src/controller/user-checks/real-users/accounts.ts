@@ -1,8 +1,7 @@
 // Compares the accounts of real users between the hosts, and checks that each can be used.
 
 import type {TroubleKind} from '../../../base/core/real-users.ts';
-import type {Settings} from '../probe.ts';
-import {isListedHome, isOrdinaryId, type Users} from './active-users.ts';
+import {isListedHome, isOrdinaryId, type Users, type WatchSettings} from './active-users.ts';
 import {type HostAccount, type HostPeople, refusesLogins, type SshdLine} from './host-people.ts';
 import {largestGroups, type Trouble} from './trouble.ts';
 
@@ -29,7 +28,7 @@ export function usualAccounts({names}: Users, views: readonly HostView[]): Reado
 }
 
 /** `views` begins with this controller. A host gets its most frequent fault, unless all hosts have that one. */
-export function accountTroubles(settings: Settings, users: Users, views: readonly HostView[]): readonly Trouble[] {
+export function accountTroubles(settings: WatchSettings, users: Users, views: readonly HostView[]): readonly Trouble[] {
   const usual = usualAccounts(users, views);
   const vanished = vanishedUsers(settings, users, views, usual.size);
   const faultsByHost = views.map((view) => ({
@@ -59,7 +58,12 @@ export function accountTroubles(settings: Settings, users: Users, views: readonl
 const minVanishedLocalUsers = 3;
 
 /** No host knows these. One owner of a home may have left, but most of them do not leave at once. */
-function vanishedUsers(settings: Settings, users: Users, views: readonly HostView[], known: number): readonly string[] {
+function vanishedUsers(
+  settings: WatchSettings,
+  users: Users,
+  views: readonly HostView[],
+  known: number,
+): readonly string[] {
   const unknown = users.names.filter((name) => views.every(({accounts}) => !accounts.has(name)));
   // A directory of a project has a name that is no user's, and an owner who exists.
   const owners = unknown.filter((name) => {
@@ -81,7 +85,11 @@ function faultOn(view: HostView, {name: user, ids}: HostAccount): Fault | undefi
 }
 
 /** A user of a directory gets a home only at the first login. */
-function homeFault(settings: Settings, {homes}: Users, {name: user, ids, home: path}: HostAccount): Fault | undefined {
+function homeFault(
+  settings: WatchSettings,
+  {homes}: Users,
+  {name: user, ids, home: path}: HostAccount,
+): Fault | undefined {
   if (homes === undefined || !isListedHome(settings, path)) return undefined;
   const home = homes.get(path);
   if (home === undefined)

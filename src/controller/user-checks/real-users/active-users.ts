@@ -1,10 +1,13 @@
 // Finds the users of the cluster: those of the configuration, and those who have recently worked on it.
 
 import {posix} from 'node:path';
+import type {WatchedPeople} from '../../../base/core/real-users.ts';
 import {command} from '../command.ts';
 import type {Settings} from '../probe.ts';
 import {textOf} from '../this-host.ts';
 import type {Job} from './queue.ts';
+
+export type WatchSettings = Settings & {readonly people: WatchedPeople};
 
 export type Home = {readonly path: string; readonly uid: string; readonly mode: number; readonly changedAt: number};
 
@@ -38,7 +41,7 @@ async function readHomes({homes}: Settings): Promise<readonly Home[] | undefined
 }
 
 /** Logins and jobs change a home. The most recent users come first, so they are the ones checked at a very large site. */
-export async function readUsers(settings: Settings, jobs: readonly Job[], now: number): Promise<Users> {
+export async function readUsers(settings: WatchSettings, jobs: readonly Job[], now: number): Promise<Users> {
   const {active, inactive} = settings.people;
   const left = new Set([...inactive, settings.user, 'root', 'slurm', 'nobody']);
   const homes = await readHomes(settings);

@@ -2,15 +2,15 @@
 
 import {mapConcurrently} from '../../../base/core/concurrency.ts';
 import {abbreviateList} from '../../../base/core/quantity.ts';
-import {realUserChecks} from '../../../base/core/real-users.ts';
+import {realUserChecks, watchedPeoplePath} from '../../../base/core/real-users.ts';
 import {expandHostlist} from '../../../base/core/slurm-hostlist.ts';
 import {command} from '../command.ts';
 import {askHost} from '../explain.ts';
 import {doubtNode} from '../node-rotation.ts';
 import type {Attempt, Probe, Settings, Standing} from '../probe.ts';
-import {isOperationRunning, runsSlurmctld} from '../this-host.ts';
+import {isOperationRunning, runsSlurmctld, textOf} from '../this-host.ts';
 import {accountTroubles, type HostView, usualAccounts} from './accounts.ts';
-import {readUsers, type Users} from './active-users.ts';
+import {readUsers, type Users, type WatchSettings} from './active-users.ts';
 import {failingJobs, failsQuickly} from './failing-jobs.ts';
 import {parseHostPeople} from './host-people.ts';
 import {Queue} from './queue.ts';
@@ -22,14 +22,15 @@ import type {Trouble} from './trouble.ts';
 const intervalMs = 45_000;
 const nodesPerRound = 20;
 
-export function realUsersProbe(settings: Settings): Probe {
-  const checks = realUserChecks.filter((check) => settings.checks.includes(check));
-  const [queue, submissions] = [new Queue(settings.slurm.bin), new Submissions(settings)];
+export function realUsersProbe(base: Settings): Probe {
+  const checks = realUserChecks.filter((check) => base.checks.includes(check));
+  const [queue, submissions] = [new Queue(base.slurm.bin), new Submissions(base)];
   const askedAt = new Map<string, number>();
 
   const run = async (earlier: readonly Standing[]): Promise<readonly Attempt[]> => {
     // An operation changes the accounts of one host after the other.
     if (!runsSlurmctld() || isOperationRunning()) return [];
+    const settings: WatchSettings = {...base, people: JSON.parse(textOf(watchedPeoplePath))};
     const now = Date.now() / 1000;
     const [allJobs, nodes] = await Promise.all([queue.jobs(now), readNodes(settings)]);
     if (allJobs === undefined || nodes === undefined) return [];
@@ -84,7 +85,11 @@ async function readNodes({slurm}: Settings) {
 }
 
 /** A host that does not respond is left out, because other checks report that. */
-async function askHosts(settings: Settings, {names}: Users, nodes: readonly string[]): Promise<readonly HostView[]> {
+async function askHosts(
+  settings: WatchSettings,
+  {names}: Users,
+  nodes: readonly string[],
+): Promise<readonly HostView[]> {
   if (names.length === 0) return [];
   const logins = [...new Set([settings.host, ...settings.people.loginHosts])];
   const views = await mapConcurrently([...new Set([...logins, ...nodes])], async (host) => {
