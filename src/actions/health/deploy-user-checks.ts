@@ -22,6 +22,7 @@ import {render} from '../render.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {scriptsDirectory, systemdDirectory} from '../web/paths.ts';
 import {controllerAddresses, userCheckSettings} from './user-check-settings.ts';
+import {watchedPeopleFile} from './watched-people.ts';
 
 const mark = 'hpcha-user-checks';
 const unit = `${mark}.service`;
@@ -47,6 +48,7 @@ function controllerSteps(snapshot: Snapshot, config: ClusterConfig, controller: 
   return [
     programStep(unassignedStage, on, config),
     filesStep(unassignedStage, on, t('install the user checks'), [
+      watchedPeopleFile(config),
       {path: userCheckSettingsPath, content: [settings], mode: '0644', marks: [mark]},
       {
         path: script,

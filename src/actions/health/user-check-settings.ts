@@ -7,14 +7,12 @@ import type {Snapshot} from '../../base/core/snapshot.ts';
 import type {LoginPlace, UserCheckSettings} from '../../base/core/user-check-settings.ts';
 import {controllersWith, isLoginNode, slurmClusterName} from '../../engine/config/hosts.ts';
 import {addressesByRole, allVips, replicationAddress} from '../../engine/config/networks.ts';
-import {inactiveNames, isActive} from '../../engine/config/people.ts';
 import {siteNames} from '../../engine/config/portal-names.ts';
 import {probeUserName} from '../../engine/config/probe-user.ts';
 import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {homesDirectory, isSharedOnController, mountPointOf, siteMountOf} from '../../engine/config/storage.ts';
 import {dataDirectories, userChecksOn} from '../../engine/config/user-checks.ts';
 import {writeErrorFile} from '../glusterfs/deploy-write-check.ts';
-import {hostnames} from '../hostnames.ts';
 import {siteFileText} from '../site-files.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {siteSlurmValue} from '../slurm/site-text.ts';
@@ -44,11 +42,6 @@ export function userCheckSettings(
       vips: hasVip ? allVips(config).map((address) => ({name: address, address, port: vipPort})) : [],
       nodes: nodes.compute_nodes.filter(isLoginNode).map(loginPlace),
       sources: controllerAddresses(config),
-    },
-    people: {
-      active: (config.users ?? []).filter(isActive).map(({name}) => name),
-      inactive: inactiveNames(config),
-      loginHosts: hostnames([...controllersWith(config, 'slurm'), ...nodes.compute_nodes.filter(isLoginNode)]),
     },
     peers: nodes.controllers
       .filter(({hostname}) => hostname !== host)

@@ -28,8 +28,6 @@ export type UserCheckSettings = {
     /** The addresses from which the key is accepted. */
     readonly sources: readonly string[];
   };
-  /** The users of the configuration, and the hosts at which they log in. */
-  readonly people: Readonly<Record<'active' | 'inactive' | 'loginHosts', readonly string[]>>;
   readonly peers: readonly {readonly name: string; readonly addresses: readonly string[]}[];
   /** It is absent if this controller has no shared homes. */
   readonly homes?: {readonly directory: string; readonly mountPoint: string; readonly isOnNodes: boolean};
