@@ -105,7 +105,7 @@ export const clusterRecords = defineFindings({
   },
   UserCheckUnexplained: {
     en: '{effect} ({hosts}): "{error}".{clues}',
-    ko: '{effect}({hosts}): "{error}".{clues}',
+    ko: '{effect}({hosts}). 오류: "{error}".{clues}',
     defaults: {clues: ''},
     rule: {
       en: 'Critical if a user check has failed twice in a row, no known cause matches, and no other finding can explain it. Warning if it passes on another controller, for the check accounting, and for jobs that fail on at most 20 % of the nodes.',

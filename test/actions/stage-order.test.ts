@@ -67,7 +67,7 @@ const expectedOrder: Readonly<Record<keyof typeof lifecyclePlans, string>> = {
     ${slurmDaemons} ${verify} adopt-accounts adopt-end`,
   'upgrade, the first controller': `
     upgrade-fetch backup-program backup-take backup-problems leave-vip leave-record leave-slurm leave-redis
-    leave-mariadb leave-gluster upgrade-packages upgrade-renewed`,
+    leave-mariadb leave-gluster upgrade-packages`,
   'upgrade --to, installation': `
     upgrade-fetch backup-program backup-take backup-problems upgrade-healed upgrade-queue upgrade-nodes
     stop-keepalived stop-web-front stop-web-services stop-slurmctld stop-slurmdbd stop-mariadb stop-mariadb-record

@@ -50,8 +50,11 @@ it.each(['en', 'ko'])('advice in %s names a repair command only to apply a chang
     /`hpcha-tui (?!status|health|logs|journal|runs list|drill report|test-alerts|slurm-node|settle-gluster)/;
   const codes = Object.keys(catalogue).filter((code) => repair.test(nextStep(finding(code), language) ?? ''));
   expect(codes.sort()).toEqual([
+    'HostBehind',
     'RedisEvicting',
     'RedisMemoryHigh',
+    'RevisionNotApplied',
+    'SettingsEdited',
     'SlurmJobTableFilling',
     'SlurmJobTableFull',
     'SlurmNodesInvalid',

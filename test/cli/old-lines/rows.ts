@@ -52,7 +52,7 @@ export const rows: readonly Row[] = [
     row: 'start --phase 8, 9',
     lines: [
       answered('start --phase 8', 'list them under files'),
-      answered('start --phase=9', 'list them under packages.nodes'),
+      answered('start --phase=9', 'set them under software'),
     ],
   },
   {
@@ -64,7 +64,7 @@ export const rows: readonly Row[] = [
       })),
       answered('start --phase backup', 'hpcha-tui backup'),
       answered('start --phase containers', 'list them under files'),
-      answered('start --phase software', 'list them under packages.nodes'),
+      answered('start --phase software', 'set them under software'),
       {old: 'start --start-phase=storage --end-phase slurm', today: 'start --start-phase=1 --end-phase 4'},
     ],
   },
