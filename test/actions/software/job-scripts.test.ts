@@ -56,6 +56,13 @@ it("keeps the user's own TMPDIR, but not the one of the job that submitted this 
   expect(values.map(isReplaced)).toEqual([true, true, true, false, false]);
 });
 
+it('runs the health checks if it cannot create the directory, because only their drain ends with the problem', () => {
+  const {write, run} = node();
+  write('/var/scratch', 'no directory');
+  write('/usr/local/lib/hpcha/node-health', '#!/bin/sh\necho "health ${1:-all}"\n');
+  expect(run('Prolog').slice(0, 3)).toEqual([1, 'health before-job', 'health all']);
+});
+
 it('leaves a job alone that started before it could get a directory', () => {
   const {run} = node();
   expect([run('TaskProlog'), run('Epilog')]).toEqual([[0], [0]]);
