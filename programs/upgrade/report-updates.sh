@@ -100,7 +100,7 @@ collect() {
 while :; do
   now=$(date +%s)
   current=$(stat -c %y /var/lib/dpkg/status /var/lib/apt/lists)
-  if [ "$current" != "$inputs" ] && ! pgrep -x 'dpkg|apt(-get)?' >/dev/null; then
+  if [ "$current" != "$inputs" ] && ! pgrep -u 0 -x 'dpkg|apt(-get)?' >/dev/null; then
     if packages=$(read_packages); then inputs=$current; fi
   fi
   reboot=$(read_reboot)

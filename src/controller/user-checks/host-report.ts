@@ -34,7 +34,10 @@ export function parseHostReport(host: string, text: string): HostReport {
   });
   const lines = rows.flatMap(([kind, log = '', ...rest]) => {
     const line = kind === 'log' ? timed(rest.join(' '), zone) : undefined;
-    return line === undefined ? [] : {log, text: shown(line.message), ageMs: Number(seconds) * 1000 - line.at};
+    if (line === undefined) return [];
+    // nginx appends the visitor's address and request.
+    const message = log === 'nginx' ? line.message.replace(/, client: .*/s, '') : line.message;
+    return {log, text: shown(message), ageMs: Number(seconds) * 1000 - line.at};
   });
   return {changes: changes.toSorted((a, b) => rankOf(a) - rankOf(b)), lines};
 }
@@ -72,6 +75,16 @@ function timed(line: string, zone: string): {readonly at: number; readonly messa
 const errorPattern = /error|fatal|denied|refused|fail|unable|cannot|not allowed|\[(crit|alert|emerg)\]|^[EC] \[|^# /i;
 const maxLines = 8;
 
+const systemPath = /^\/(etc|usr|lib\w*|s?bin|opt|dev|proc|sys|run|var(?!\/tmp\/))\//;
+
+/** Such a line would be taken for the cause, and every user of the portal sees the line of a cause. */
+function namesFileOfOthers({log, text}: LogLine, user: string): boolean {
+  // In slurmd's log, only the lines of a job step have users' paths.
+  if (log !== 'volume' && log !== 'system' && !(log === 'slurmd' && /^\[\d/.test(text))) return false;
+  const paths: readonly string[] = text.match(/(?<![\w./])(\/[^\s/'"`:,}]+){3,}/g) ?? [];
+  return paths.some((path) => !systemPath.test(path) && !path.split('/').includes(user));
+}
+
 export type Window = {
   /** Only younger lines can be about the failure. */
   readonly failureMs: number;
@@ -93,7 +106,7 @@ export function tellingLines(lines: readonly LogLine[], {failureMs, successMs, u
     log !== 'sshd' ||
     /PAM (unable|adding)|fatal/.test(text) ||
     (text.includes(user) && !/Accepted|session (opened|closed)|Disconnected/.test(text));
-  const recent = lines.filter((line) => line.ageMs <= failureMs && isOurs(line));
+  const recent = lines.filter((line) => line.ageMs <= failureMs && isOurs(line) && !namesFileOfOthers(line, user));
   const rank = (line: LogLine): number => 2 * Number(usual.has(shape(line))) + Number(!errorPattern.test(line.text));
   return [...new Map(recent.map((line) => [shape(line), line])).values()]
     .filter((line) => rank(line) < 3)

@@ -16,9 +16,18 @@ export function textOf(path: string): string {
 
 let slurmctldPid: string | undefined;
 
-/** Exactly one controller does, so the checks that concern the whole cluster run there. */
-export function runsSlurmctld(): boolean {
-  const isSlurmctld = (pid: string): boolean => /^\d+$/.test(pid) && textOf(`/proc/${pid}/comm`) === 'slurmctld\n';
+/**
+ * Exactly one controller does, so the checks that concern the whole cluster run there. Users can give their processes
+ * any name, so the owner is compared too, unless the account is in a directory, whose lookup could hang.
+ */
+export function runsSlurmctld(passwd = '/etc/passwd'): boolean {
+  const isOfSlurm = (pid: string): boolean => {
+    const uid = /^slurm:[^:]*:(\d+):/m.exec(textOf(passwd))?.[1];
+    const owner = /^Uid:\s+(\d+)/m.exec(textOf(`/proc/${pid}/status`))?.[1];
+    return uid === undefined || owner === uid || owner === '0';
+  };
+  const isSlurmctld = (pid: string): boolean =>
+    /^\d+$/.test(pid) && textOf(`/proc/${pid}/comm`) === 'slurmctld\n' && isOfSlurm(pid);
   if (slurmctldPid === undefined || !isSlurmctld(slurmctldPid)) slurmctldPid = readdirSync('/proc').find(isSlurmctld);
   return slurmctldPid !== undefined;
 }
