@@ -22,3 +22,18 @@ test('an owner whose job is not among the first of a report still finds it', asy
   expect(await readLosses('carol', path)).toEqual([]);
   expect(await readLosses(null, path)).toEqual([]);
 });
+
+test('the jobs of the user checks are neither reported nor kept', async () => {
+  const filesOf = (name: string) => new Map([['environment', Buffer.from(`\0\0\0\x01SLURM_JOB_NAME=${name}\0`)]]);
+  const written = [];
+  const files = {mkdir: async () => undefined, writeDurably: async (path) => void written.push(path)};
+  const keep = (...names) =>
+    keepLostJobs({wallClock: () => 5000, files}, new Map(names.map((name, index) => [index + 1, filesOf(name)])), {
+      cause: 'restore',
+      host: 'a',
+      directory: '/lost',
+    });
+  expect(await keep('hpcha-probe')).toBeNull();
+  expect(await keep('hpcha-probe', 'thesis')).toMatchObject({count: 1, jobs: [{id: 2, name: 'thesis'}]});
+  expect(written).toEqual(['/lost/2/environment']);
+});

@@ -2,6 +2,7 @@
 
 import {dirname} from 'node:path';
 import type {LostJob, LostJobsReport} from '../../../base/core/facts/slurm-lease.ts';
+import {probeJobName} from '../../../base/core/probe-user.ts';
 import type {System} from '../system/system.ts';
 import {jobIdOf} from './job-state.ts';
 import {decodePack, type StateFiles} from './pack.ts';
@@ -43,14 +44,16 @@ export function describeJob(id: number, files: StateFiles): LostJob {
   return {id, user: variable('USER') ?? variable('LOGNAME'), name: variable('SLURM_JOB_NAME')};
 }
 
-/** Writes each job to `directory/JOBID/`. Resolves to null where there are no jobs. */
+/** Writes each job to `directory/JOBID/`, except those of the user checks. Resolves to null if no job is left. */
 export async function keepLostJobs(
   system: System,
   jobs: JobFiles,
   about: Pick<LostJobsReport, 'cause' | 'host' | 'directory'>,
 ): Promise<LostJobsReport | null> {
-  if (jobs.size === 0) return null;
-  const sorted = [...jobs].toSorted(([a], [b]) => a - b);
+  const sorted = [...jobs]
+    .filter(([id, files]) => describeJob(id, files).name !== probeJobName)
+    .toSorted(([a], [b]) => a - b);
+  if (sorted.length === 0) return null;
   for (const [id, files] of sorted) {
     await system.files.mkdir(`${about.directory}/${id}`, {recursive: true, mode: 0o700});
     await Promise.all(
@@ -64,7 +67,7 @@ export async function keepLostJobs(
   return {
     ...about,
     at: Math.floor(system.wallClock() / 1000),
-    count: jobs.size,
+    count: sorted.length,
     jobs: described.slice(0, maxListedJobs),
     owners: owners.slice(0, maxListedOwners),
   };
