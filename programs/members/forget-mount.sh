@@ -1,9 +1,8 @@
-# Unmounts the volume, and comments out its line in fstab.
+# Comments out the line of the volume in fstab.
 # usage: check|forget PATH
 set -eu
 line='$1 !~ /^#/ && $2 == path && $3 == "glusterfs"'
 [ "$1" = forget ] || exec awk -v path="$2" "$line {exit 1}" /etc/fstab
-! grep -qF " $2 fuse.glusterfs " /proc/mounts || umount "$2"
 awk -v path="$2" "$line {printf \"# \"} 1" /etc/fstab >/etc/fstab.new
 chmod --reference=/etc/fstab /etc/fstab.new
 sync /etc/fstab.new

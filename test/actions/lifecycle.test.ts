@@ -1,12 +1,14 @@
 // The order and the refusals of `node`, `upgrade` and `restore` from a snapshot.
 
 import {describe, expect, it} from 'vitest';
+import {unmountStep} from '../../src/actions/glusterfs/stop.ts';
 import {plannerOf} from '../../src/actions/registry.ts';
 import type {ActionInput} from '../../src/base/core/action-form.ts';
 import type {Snapshot} from '../../src/base/core/snapshot.ts';
 import {slurmSuccessors} from '../../src/base/core/upgrade-compatibility.ts';
 import {scratchHost} from '../support/scratch-host.ts';
 import {bareSnapshot, planOf, seen, survey, withReadings} from './support/cluster.ts';
+import {lifecyclePlans} from './support/sample-plans.ts';
 import {configWith, servingCluster, withThirdDead} from './support/serving-cluster.ts';
 import {withVolume} from './support/volume.ts';
 import {expectWords, findingOf, saidBy} from './support/words.ts';
@@ -21,6 +23,12 @@ describe('node', () => {
   it('adds a new controller to the peers of the VIP owner before starting its keepalived', () => {
     const ids = planOf(ask('node', {comes: 'server4'}, servingCluster(), configWith(4))).stages.map(({id}) => id);
     expect(ids.filter((id) => /vip-(peers|others)/.test(id))).toEqual(['vip-peers', 'vip-others']);
+  });
+
+  it('unmounts a removed host as stop does, which outlasts a user check that keeps the mount busy', () => {
+    const {steps} = lifecyclePlans['node remove, a live controller']();
+    const operations = steps.filter(({stage}) => stage === 'members-retire').map(({operation}) => operation);
+    expect(operations[1]).toEqual(unmountStep('server3', configWith(3)).operation);
   });
 
   it('replaces the brick of a dead controller, and runs no step on that controller', () => {

@@ -15,6 +15,7 @@ import {galeraEvidence, isPrimary} from '../../engine/cluster/galera-bootstrap/e
 import {arbitratorOf, galeraSize} from '../../engine/cluster/mariadb.ts';
 import {accountingHosts, controllerNamed, controllersWith, slurmNodes} from '../../engine/config/hosts.ts';
 import {idempotentProgram} from '../command-operations.ts';
+import {unmountStep} from '../glusterfs/stop.ts';
 import {hostnames} from '../hostnames.ts';
 import {planMaintenance} from '../maintenance.ts';
 import {viewChangeOptions} from '../mariadb/evs-options.ts';
@@ -102,9 +103,11 @@ export function disableRemovedHosts({snapshot, config, input}: MembershipChange)
             'hpcha-*',
           ),
         },
+        // Without GlusterFS, a mount of the site may have that path, and stays.
+        {...unmountStep(on, config), after: []},
         {
           on,
-          title: t('unmount the volume'),
+          title: t('disable the entry of the volume in /etc/fstab'),
           operation: idempotentProgram('members/forget-mount', 'forget', config.storage.gluster.mount_point),
         },
       ]),

@@ -22,6 +22,7 @@ export const actionsMembersPhrases = definePhrases(() => ({
   'replace {old} with {host}': '{old}을(를) {host}(으)로 교체',
   'drain the nodes and wait for their jobs': '노드를 drain하고 작업 종료 대기',
   'set the Galera membership timeouts': 'Galera 멤버십 타임아웃 설정',
+  'disable the entry of the volume in /etc/fstab': '/etc/fstab의 볼륨 항목 비활성화',
   'prevent the removed hosts from rejoining': '제거할 호스트의 재합류 방지',
   'stop and disable the cluster services': '클러스터 서비스 중지 및 비활성화',
   'Redis: remove departed members from the sentinels': 'Redis: 센티널에서 제거된 멤버 삭제',
