@@ -55,9 +55,13 @@ afterAll(async () => {
   for (const bmc of Object.values(bmcs)) await bmc.close();
 });
 
-it('reads the state over IPMI, Redfish and a fence agent, and copies no BMC password to a host', async () => {
+it('reads the state over IPMI, Redfish and a fence agent, and keeps the BMC passwords only in the revisions', async () => {
   expect(await states()).toEqual({server1: 'on', server2: 'on', server3: 'on', node001: 'on'});
-  expect(await site.on('server1', "grep -rlsE 'redfish pass|p4ss=x' /etc /var/lib/hpcha || echo none")).toBe('none');
+  for (const host of ['server1', 'node001'])
+    expect(await site.on(host, "grep -rlsE 'redfish pass|p4ss=x' /etc /var/lib/hpcha || echo none")).toBe('none');
+  // The revisions are compressed, so grep cannot see into them.
+  expect(await site.on('server1', 'stat -c %U:%a /etc/hpcha/revisions')).toBe('root:700');
+  await site.on('node001', 'test ! -e /etc/hpcha/revisions');
 });
 
 it('has a Redfish mock that redfishtool can read and switch', async () => {

@@ -21,7 +21,7 @@ const entrySchema = z.strictObject({
     ),
   port: z.int().min(1).max(65_535).optional().describe('Port of the BMC. Default: that of the protocol.'),
   user: oneLine.optional().describe('Account on the BMC. It needs the Operator privilege.'),
-  password: secret.optional().describe('Password of that account. It is not copied to any host.'),
+  password: secret.optional().describe('Password of that account. The controllers store it in the revisions.'),
   cipher_suite: z
     .int()
     .min(1)
