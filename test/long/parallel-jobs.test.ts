@@ -18,7 +18,7 @@ afterAll(() => site.end());
 
 it('runs sixteen one-core jobs side by side on a node with sixteen cores', async () => {
   await site.on('server1', "for job in $(seq 17); do sbatch -Q -w node001 -o /dev/null --wrap 'sleep 600'; done");
-  await expect.poll(() => site.on('server1', 'squeue -h -t running | wc -l'), {timeout: 90_000}).toBe('16');
+  await expect.poll(() => site.on('server1', 'squeue -h -u root -t running | wc -l'), {timeout: 90_000}).toBe('16');
   await site.on('server1', 'scancel -u root');
 });
 

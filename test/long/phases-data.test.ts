@@ -177,7 +177,7 @@ describe('a changed setting', () => {
       expect(await on(host, 'mariadb -NBe "SELECT @@innodb_flush_log_at_trx_commit"')).toBe('2');
       // The new executable has also marked the services of later phases, which are not deployed here.
       const pending = await on(host, 'ls /var/lib/hpcha/pending');
-      expect(pending.split('\n')).toEqual(['hpcha-slurm-store', 'hpcha-web', 'slurmctld']);
+      expect(pending.split('\n')).toEqual(['hpcha-slurm-store', 'hpcha-user-checks', 'hpcha-web', 'slurmctld']);
     }
     await expectDone(['config', 'pull', '--revision', '1']);
     await expectDone(['start', '--phase', '2', '--yes']);

@@ -22,7 +22,7 @@ const sql = (text: string) => site.on('server3', 'mariadb -NB', `SET wsrep_sync_
 const everything = async () => [
   await site.on(
     'server3',
-    `cat '${file}'; stat -c %u:%a '${file}'; squeue -h -t pending -o %i; ${redis} get 'a key'; cat /etc/hpcha/secrets/* | sha256sum`,
+    `cat '${file}'; stat -c %u:%a '${file}'; squeue -h -u root -t pending -o %i; ${redis} get 'a key'; cat /etc/hpcha/secrets/* | sha256sum`,
   ),
   await sql(
     'SELECT * FROM books.doubled; SELECT TRIGGER_NAME FROM information_schema.TRIGGERS; SHOW GRANTS FOR reader; CHECKSUM TABLE auth_db.users',

@@ -60,7 +60,7 @@ it('serves homes under root_squash once the site has created the directories', a
 
 it("keeps the site's files and mounts when the cluster is purged, as its dry run says", async () => {
   await site.on('server1', 'scancel --user kim; echo kept >/site/file');
-  const dryRun = await site.run('uninstall --purge --dry-run');
+  const dryRun = await site.run('uninstall --purge --dry-run --verbose');
   expect(dryRun).toMatch(/kept +storage\.mounts/);
   expect(dryRun).toMatch(/server1 +purge the packages of slurm/);
   await site.run('uninstall --purge');

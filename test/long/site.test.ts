@@ -177,6 +177,8 @@ it('keeps what was written into slurm.conf by hand', async () => {
   for (const host of ['server1', 'server2', 'node001'])
     await site.on(host, 'grep -q ansys /etc/slurm/slurm.conf || cat >>/etc/slurm/slurm.conf', lines);
   await site.on(await activeController(), 'systemctl restart slurmctld');
+  // A program of the site is run by a script of ours, whose name ends with that program's path.
+  const chainedProgram = /\/usr\/local\/lib\/hpcha\/[a-z-]+(\+\S+)/g;
   // Some lines name the active controller, which any restart can change.
   const meaning = async () =>
     (
@@ -184,7 +186,7 @@ it('keeps what was written into slurm.conf by hand', async () => {
         'server1',
         'scontrol show config | grep -vE "^(Configuration data|BOOT_TIME|NEXT_JOB_ID|HASH_VAL|SlurmctldHost|Slurmctld[(]|[*])"; scontrol -a show partition; scontrol show topology',
       )
-    ).stdout;
+    ).stdout.replaceAll(chainedProgram, (_, path) => path.replaceAll('+', '/'));
   await expect.poll(meaning, soon).toContain('ansys');
   const before = await meaning();
   expect(await site.attempt('start --phase 4')).toMatchObject({

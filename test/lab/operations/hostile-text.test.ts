@@ -23,7 +23,7 @@ it('control characters in job names, database names and units are never printed,
     {},
   );
   try {
-    for (const argv of [['status'], ['status', '--json'], ['setup', '--dry-run']]) {
+    for (const argv of [['status'], ['status', '--json'], ['setup', '--dry-run', '--verbose']]) {
       const result = await cli([...argv, '--config', world.config]);
       const shown = result.stdout + result.stderr;
       expect(shown).toContain('server1');
