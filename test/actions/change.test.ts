@@ -79,6 +79,18 @@ describe('the steps of a change', () => {
     expect(added.covers).toEqual(everyHost);
   });
 
+  it.each([
+    ['gets a first Slurm account', [], ['lee']],
+    ['loses the last Slurm account', ['lee'], []],
+  ])('updates the fallback account for a user who %s', (_name, before, after) => {
+    const edit = (users) => ({
+      users: [kim, {name: 'lee', uid: 2002}],
+      slurm: {...settings.slurm, accounts: {cae: {users}}},
+    });
+    const applied = [{config: configOf(edit(before)), siteFiles: {}, hosts: everyHost}];
+    expect(stageIds(planOf(plan(edit(after), {applied})))).toContain('slurm-users');
+  });
+
   it('checks the jobs before it writes slurm.conf, keeps a reference copy, and restarts its readers', () => {
     const raised = planOf(plan(raiseLimit));
     expect(stageIds(raised)[0]).toBe('preflight');
@@ -235,6 +247,37 @@ describe.each(['server1', 'server2'])('while %s is down', (down) => {
 
   it('refuses a setup without an edit', () => {
     expect(codesOf(plan({}, {snapshot}))).toEqual([`ControllerUnseen@${down}`]);
+  });
+});
+
+describe('while server1 is in maintenance', () => {
+  function inMaintenance(facts = {}) {
+    const {keepalived, survey: surveys} = cluster().hosts;
+    const maintenance = {owner: 'root', reason: 'maintenance', since: 1};
+    const flagged = withReadings(cluster(), 'keepalived', {server1: seen({...keepalived.server1.value, maintenance})});
+    return withReadings(flagged, 'survey', {server1: seen({...surveys.server1.value, ...facts})});
+  }
+  const hostsOf = ({steps}, title: RegExp) => steps.filter((step) => title.test(step.title)).map(({on}) => on);
+
+  it('runs the commands for the whole cluster on another controller', () => {
+    expect(hostsOf(planOf(plan(addUser, {snapshot: inMaintenance()})), /home directories/)).toEqual(['server2']);
+  });
+
+  it('removes a user from a Slurm account there, if it has the record', () => {
+    const snapshot = inMaintenance({slurmAssociations: [{user: 'kim', account: 'cae'}]});
+    const changed = planOf(plan({users: [{...kim, account: 'cfd'}]}, {snapshot}));
+    expect(hostsOf(changed, /remove kim from/)).toEqual(['server1']);
+  });
+
+  it('removes a user from a group there, if the other controllers have done so earlier', () => {
+    const groups = {
+      ids: {},
+      local: [{name: 'sudo', gid: 27, members: ['kim']}],
+      granted: [{user: 'kim', group: 'sudo'}],
+    };
+    const applied = [...upToDate, {config: configOf({users: [{...kim, groups: ['sudo']}]}), hosts: ['server1']}];
+    const caughtUp = planOf(plan({}, {snapshot: inMaintenance({groups}), applied, input: {scope: 'change'}}));
+    expect(hostsOf(caughtUp, /remove users from groups/)).toEqual(['server1']);
   });
 });
 

@@ -64,6 +64,9 @@ function standIn(model: SurveyFacts, controller: ControllerConfig): SurveyFacts 
   };
 }
 
+/** Their steps act on the accounts, processes and records of their own host, even if only one host needs them. */
+const hostStages: readonly string[] = ['prepare', 'slurm-revoke'];
+
 /**
  * A command that only one controller runs, such as `sacctmgr add user`, acts on the whole cluster. It moves away from a
  * controller that is down or in maintenance. Checks on a controller that is down are made on its substitute.
@@ -87,6 +90,7 @@ export function withClusterStepsMoved({stages, steps}: PlanFragment, observed: O
   );
   const isForCluster = (step: Step): boolean =>
     ['exec', 'verify', 'directory'].includes(step.operation.kind) &&
+    !hostStages.includes(step.stage) &&
     (alike.get(kindOf(step)) ?? []).every(({on}) => on === step.on);
   const isOnDown = ({on}: Check): boolean => on !== undefined && down.includes(on);
   const moved = steps.map((step): Step => {

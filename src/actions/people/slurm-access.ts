@@ -5,7 +5,7 @@ import {sameKey} from '../../base/core/slurm-conf.ts';
 import type {Snapshot} from '../../base/core/snapshot.ts';
 import {t} from '../../base/text/phrases.ts';
 import {accountingHosts, controllersWith} from '../../engine/config/hosts.ts';
-import {inactiveNames, isActive} from '../../engine/config/people.ts';
+import {associationsOf, inactiveNames, isActive} from '../../engine/config/people.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {idempotentProgram} from '../command-operations.ts';
 import {hostnames} from '../hostnames.ts';
@@ -48,7 +48,9 @@ function accountingUserSteps(config: ClusterConfig): readonly HostStep[] {
     ([key, value]) => sameKey(key, 'AccountingStorageEnforce') && !/^(0|none)?$/i.test(String(value)),
   );
   const removed = people.filter(({state}) => state === 'removed').map(({name}) => name);
-  const active = isEnforced ? [] : people.filter(isActive).map(({name}) => name);
+  // The step must differ when a user gains or loses an account, or a change of only that would leave it out.
+  const associated = new Set(associationsOf(config).map(({user}) => user));
+  const active = isEnforced ? [] : people.filter(isActive).flatMap(({name}) => (associated.has(name) ? [] : name));
   const {bin} = slurmPaths(config);
   const operation = idempotentProgram(
     'people/slurm-users',
