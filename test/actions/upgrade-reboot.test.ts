@@ -35,9 +35,17 @@ const done = ['renewed', 'returned'];
 
 describe('the runs', () => {
   it('reboot a controller between its upgrade and its return, without the lock on it', () => {
-    const plan = next({}, {server3: ['renewed', 'reboot-due']});
+    const cluster = clusterWith({server3: ['renewed', 'reboot-due']});
+    const maintenance = {owner: 'root', reason: 'maintenance', since: 1};
+    const server3 = seen({...cluster.hosts.keepalived.server3.value, maintenance});
+    const plan = planOf(ask({reboot: true}, withReadings(cluster, 'keepalived', {server3})));
     expect([stagesOf(plan), plan.without, plan.continues]).toEqual([['upgrade-reboot'], ['server3'], true]);
     expect(stagesOf(next({}, {server3: ['renewed']}))).toContain('return-mariadb');
+  });
+
+  it('take a controller out of service again if it was returned before its reboot', () => {
+    const plan = next({}, {server3: ['renewed', 'reboot-due']});
+    expect(stagesOf(plan).join()).toMatch(/leave-vip,leave-record,.*leave-mariadb.*,upgrade-reboot$/);
   });
 
   it('do not reboot a controller if another one has failed since its maintenance began', () => {

@@ -4,8 +4,10 @@
 import {programText} from '../../assets.ts';
 import type {Finding} from '../../base/core/finding.ts';
 import type {Plan, PlanResult} from '../../base/core/plan.ts';
+import {readingValue} from '../../base/core/reading.ts';
 import type {HostName} from '../../base/core/service.ts';
 import {compressHostlist} from '../../base/core/slurm-hostlist.ts';
+import {readingOf} from '../../base/core/snapshot.ts';
 import {inProgressDirectory} from '../../base/core/written-files.ts';
 import {t} from '../../base/text/phrases.ts';
 import {slurmView} from '../../engine/cluster/slurm.ts';
@@ -70,18 +72,23 @@ export function rebootSteps(on: HostName): readonly HostStep[] {
 }
 
 /** For a controller in maintenance. Its vote in etcd still counts, and another controller may have failed meanwhile. */
-export function planControllerReboot({snapshot, config}: UpgradeContext, host: HostName): PlanResult {
+export function planControllerReboot(context: UpgradeContext, host: HostName): PlanResult {
+  const {snapshot, config} = context;
   const findings = drainEffects(snapshot, config, host).filter(({level}) => level === 'critical');
   if (findings.length > 0) return {kind: 'refusal', findings};
+  // The operator may have returned it to service after a failed or interrupted run.
+  const isServing = readingValue(readingOf(snapshot, 'keepalived', host))?.maintenance === null;
+  const leaving = isServing ? planMaintenance({...context, input: {host, mode: 'on', hours: 2}}) : undefined;
+  if (leaving !== undefined && leaving.kind !== 'plan') return leaving;
   const title = t('reboot {host}', {host});
   return {
     kind: 'plan',
     plan: {
       ...planFields(config),
-      ...stageFragment('upgrade-reboot', title, rebootSteps(host)),
+      ...inSequence(leaving?.plan ?? noStages, stageFragment('upgrade-reboot', title, rebootSteps(host))),
       title,
       mayLose: t('Nothing.'),
-      notes: [],
+      notes: leaving?.plan.notes ?? [],
       without: [host],
       continues: true,
       decidedBy: {},
