@@ -35,7 +35,7 @@ import {
 import {splitPreflight} from '../preflight.ts';
 import {backlogAtStart, withOnlyHosts} from './backlog.ts';
 import {changesSince, type RevisionFacts, targetRevision} from './facts.ts';
-import {heldHosts, holdNodes, releaseNodes, withControllersReleased} from './holds.ts';
+import {heldBySlurm, heldHosts, holdNodes, releaseNodes, withControllersReleased} from './holds.ts';
 
 const storeStage = 'revision-store';
 const lockRecordFile = '/run/hpcha/op.json';
@@ -65,7 +65,7 @@ export function withRevisionRecorded(
   const store = inSequence(stored, holdNodes('revision-hold', heldHosts(atEnd), observed));
   const finish = inSequence(
     holdNodes('revision-hold-again', heldHosts(atEnd), observed),
-    releaseNodes(returning, observed),
+    releaseNodes([...returning, ...heldBySlurm(observed).filter((host) => covered.has(host))], observed),
     stageFragment('revision-applied', t('record the revision on the hosts'), recordSteps([...covered], facts)),
     backlogText(atEnd) === backlogText(atStart)
       ? noStages
