@@ -3,6 +3,7 @@
 import {readdir, readFile, writeFile} from 'node:fs/promises';
 import {catchUpKeys} from '../../actions/revisions/deploy-catch-up.ts';
 import {heldHosts} from '../../actions/revisions/holds.ts';
+import {buildId} from '../../base/core/build-id.ts';
 import {catchUpPort, catchUpUnit} from '../../base/core/catch-up.ts';
 import {
   appliedRevisionFile,
@@ -31,7 +32,9 @@ export type Waiting = {
 export async function readWaiting(known: Revision | undefined): Promise<Waiting> {
   const backlog = parseBacklog((await readOptional(backlogFile)) ?? '');
   const applied = parseAppliedRecord((await readOptional(appliedRevisionFile)) ?? '');
-  const hosts = backlog === undefined ? [] : heldHosts(backlog);
+  // Another version would repeat the whole setup on every host. The service ends, and starts the installed one next.
+  const isOtherVersion = applied !== undefined && applied.build !== buildId;
+  const hosts = backlog === undefined || isOtherVersion ? [] : heldHosts(backlog);
   if (hosts.length === 0 || applied === undefined || applied.revision !== backlog?.revision)
     return {hosts, revision: undefined};
   const name = newestNames(await readdir(revisionsDirectory)).get(applied.revision);
