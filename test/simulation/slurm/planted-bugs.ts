@@ -5,7 +5,7 @@ export const plantedBugs = [
   {
     bug: 'a reply that is released before the commit',
     guarantee: 'an acknowledged change survives',
-    firstSeed: 31,
+    firstSeed: 69,
     file: 'active/save-loop.ts',
     from: 'const isCommitted =',
     to: 'if (ticket !== null) hook.release(ticket); const isCommitted =',
@@ -13,7 +13,7 @@ export const plantedBugs = [
   {
     bug: 'a launch that does not wait for a save',
     guarantee: 'no job starts twice',
-    firstSeed: 113,
+    firstSeed: 147,
     file: 'hook/passing-messages.ts',
     from: 'SRUN_PING: 7001',
     to: 'REQUEST_BATCH_JOB_LAUNCH: 4005',
@@ -21,7 +21,7 @@ export const plantedBugs = [
   {
     bug: 'a completion that does not wait for a save',
     guarantee: 'a finished job does not run again',
-    firstSeed: 167,
+    firstSeed: 245,
     file: 'hook/passing-messages.ts',
     from: 'SRUN_PING: 7001',
     to: 'REQUEST_COMPLETE_BATCH_SCRIPT: 5018',
@@ -29,7 +29,7 @@ export const plantedBugs = [
   {
     bug: 'a successor that does not let the nodes register',
     guarantee: 'a job that never arrived is requeued',
-    firstSeed: 601,
+    firstSeed: 529,
     file: 'active/node-sweep.ts',
     from: 'hook.pingNodes();',
     to: '',
@@ -37,7 +37,7 @@ export const plantedBugs = [
   {
     bug: 'a commit that ignores the lease',
     guarantee: 'only the holder changes the state',
-    firstSeed: 9,
+    firstSeed: 30,
     file: 'lease/held-lease.ts',
     from: '{key: holderKey, value: JSON.stringify(this.holder)},',
     to: '',
