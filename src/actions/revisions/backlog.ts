@@ -17,12 +17,16 @@ export function backlogAtStart(facts: RevisionFacts, {covered, down}: Reach): Ba
     if (record !== undefined || covered.has(host)) return record?.revision ?? 0;
     return earlier.get(host)?.applied ?? facts.backlog?.revision ?? 0;
   };
+  // Only a controller that has the whole revision applies it to others.
+  const hasSource = facts.controllers.some(
+    (host) => covered.has(host) || facts.recordOn.get(host)?.revision === targetRevision(facts),
+  );
   const reasonFor = (host: HostName, applied: number): BacklogReason => {
     const before = earlier.get(host)?.reason;
     if (before === 'held') return 'held';
     if (covered.has(host)) return 'unfinished';
     // A host without a revision cannot catch up, because it has never been prepared for that.
-    return down.has(host) && applied > 0 ? 'held' : (before ?? 'skipped');
+    return down.has(host) && applied > 0 && hasSource ? 'held' : (before ?? 'skipped');
   };
   const states = facts.hosts.map((host) => ({
     host,

@@ -3,10 +3,9 @@
 import {heldReasonPrefix, releasedFile} from '../../base/core/catch-up.ts';
 import {healthReasonPrefix} from '../../base/core/node-health.ts';
 import type {Plan} from '../../base/core/plan.ts';
-import {readingValue} from '../../base/core/reading.ts';
 import type {Backlog} from '../../base/core/revisions.ts';
 import {type HostName, serviceTable} from '../../base/core/service.ts';
-import {compressHostlist, expandHostlist} from '../../base/core/slurm-hostlist.ts';
+import {compressHostlist} from '../../base/core/slurm-hostlist.ts';
 import {t} from '../../base/text/phrases.ts';
 import {isInMaintenance} from '../../engine/cluster/keepalived.ts';
 import type {Observed} from '../../engine/cluster/service-hosts.ts';
@@ -21,12 +20,6 @@ import {slurmPaths} from '../slurm/paths.ts';
 
 export function heldHosts({entries}: Backlog): readonly HostName[] {
   return entries.flatMap(({reason, hosts}) => (reason === 'held' ? hosts : []));
-}
-
-/** Slurm can keep a drain that the backlog has forgotten, as after a restore or a run that failed near its end. */
-export function heldBySlurm({snapshot}: Observed): readonly HostName[] {
-  const groups = readingValue(snapshot.shared.slurmCluster)?.badNodes ?? [];
-  return groups.flatMap(({node, reason}) => (reason.startsWith(heldReasonPrefix) ? expandHostlist(node) : []));
 }
 
 function slurmNodesAmong(hosts: readonly HostName[], {config}: Observed): readonly HostName[] {

@@ -35,7 +35,7 @@ import {
 import {splitPreflight} from '../preflight.ts';
 import {backlogAtStart, withOnlyHosts} from './backlog.ts';
 import {changesSince, type RevisionFacts, targetRevision} from './facts.ts';
-import {heldBySlurm, heldHosts, holdNodes, releaseNodes, withControllersReleased} from './holds.ts';
+import {heldHosts, holdNodes, releaseNodes, withControllersReleased} from './holds.ts';
 
 const storeStage = 'revision-store';
 const lockRecordFile = '/run/hpcha/op.json';
@@ -56,6 +56,8 @@ export function withRevisionRecorded(
   const atStart = backlogAtStart(facts, {covered, down});
   const atEnd = withOnlyHosts(atStart, (host) => !covered.has(host));
   const returning = heldHosts(atStart).filter((host) => covered.has(host));
+  // After a failed run the backlog also holds nodes that have the revision, and a later run may have drained them again.
+  const drained = heldHosts(facts.backlog ?? atStart).filter((host) => covered.has(host));
   const plan = withControllersReleased(planned, returning, revision, observed);
   const stored = stageFragment(
     storeStage,
@@ -65,7 +67,7 @@ export function withRevisionRecorded(
   const store = inSequence(stored, holdNodes('revision-hold', heldHosts(atEnd), observed));
   const finish = inSequence(
     holdNodes('revision-hold-again', heldHosts(atEnd), observed),
-    releaseNodes([...returning, ...heldBySlurm(observed).filter((host) => covered.has(host))], observed),
+    releaseNodes(drained, observed),
     stageFragment('revision-applied', t('record the revision on the hosts'), recordSteps([...covered], facts)),
     backlogText(atEnd) === backlogText(atStart)
       ? noStages

@@ -80,7 +80,7 @@ it('derives the public key that ssh-keygen does', async () => {
   expect(revealContent([{secret, form: 'ssh-public'}], new Map([[secret, key]]))).toBe(expected.trim());
 });
 
-function stagesFor(down: readonly string[], heldBefore: readonly string[], badNodes = []) {
+function stagesFor(down: readonly string[], heldBefore: readonly string[]) {
   const hosts = ['server1', 'server2', 'server3', 'node001'];
   const up = hosts.filter((host) => !down.includes(host));
   const empty = emptySnapshot('c', 0);
@@ -100,8 +100,7 @@ function stagesFor(down: readonly string[], heldBefore: readonly string[], badNo
     backlog: {revision: 5, entries: [{reason: 'held', hosts: heldBefore, applied: 4, settings: []}]},
     settingsChangedBy: new Map([[6, ['users[kim]']]]),
   };
-  const shared = {...empty.shared, slurmCluster: {kind: 'seen', value: {badNodes}}};
-  const observed = {snapshot: {...empty, hosts: {...empty.hosts, survey}, shared}, config: labConfig()};
+  const observed = {snapshot: {...empty, hosts: {...empty.hosts, survey}}, config: labConfig()};
   const plan = withRevisionRecorded({stages, steps: [conf], covers: up} as never, observed as never, facts as never);
   return plan.stages.map(({id}) => id.replace('revision-', '')).join(' ');
 }
@@ -114,13 +113,6 @@ it("releases a controller after Slurm's files, and a node after its last step", 
   expect(stagesFor([], ['server3', 'node001'])).toBe(
     'store prepare slurm-files release slurm-start resume applied backlog',
   );
-});
-
-it('resumes a node that Slurm still holds although the backlog has forgotten it, as after a restore', () => {
-  const drained = (reason: string) => [{node: 'node001', state: 'drained', reason}];
-  expect(stagesFor([], [], drained(heldReasonPrefix))).toContain('resume');
-  expect(stagesFor([], [], drained('bad memory'))).not.toContain('resume');
-  expect(stagesFor(['node001'], [], drained(heldReasonPrefix))).not.toContain('resume');
 });
 
 it('status names the hosts and settings that differ, and waits for a run in progress', () => {

@@ -239,6 +239,27 @@ describe('a run', () => {
     expect(backlog()).toEqual(['revision 2', 'skipped s[1-3],n1 1 slurm.partitions[short].max_time']);
   });
 
+  it('of some phases holds no host, because no controller could bring it up to date', async () => {
+    cluster.down.add('n1');
+    ann.edit('04:00:00', '08:00:00');
+    await ann.apply({input: {from: 4, to: 4}});
+    expect(backlog()).toEqual(['revision 2', 'skipped s[1-3],n1 1 slurm.partitions[short].max_time']);
+    await ann.apply();
+    expect(backlog()).toEqual(['revision 2', 'held n1 1 slurm.partitions[short].max_time']);
+  });
+
+  it('of a package upgrade stores no edit, because it applies none', async () => {
+    ann.addUser('lee', 2002);
+    await ann.apply({action: 'upgrade'});
+    expect([stored(), backlog()]).toEqual([['1-1'], ['revision 1']]);
+  });
+
+  it('resumes a node that the backlog holds although it has the revision, as after a failure of another node', async () => {
+    writeFileSync(cluster.pathOn('s1', backlogFile), 'version 1\nrevision 1\nheld n1 1\n');
+    for (const host of ['s2', 's3']) cpSync(cluster.pathOn('s1', backlogFile), cluster.pathOn(host, backlogFile));
+    expect((await ann.apply()).plan.stages.map(({id}) => id)).toContain('revision-resume');
+  });
+
   it('of rotate completes the revision', async () => {
     const edited = firstText.replace('first-redis', 'second-redis');
     await ann.apply({action: 'rotate', input: {secret: 'redis'}, edited});

@@ -43,6 +43,8 @@ export async function planWithRevisions(
   // The first run of a restore brings the revisions back.
   if (result.kind !== 'plan' || (isRestore && result.plan.continues)) return result;
   const plan = {...result.plan, notes: [...accepted, ...result.plan.notes]};
+  // An upgrade within the release installs packages, and applies no edit of the file.
+  if (action === 'upgrade' && input['to'] === undefined) return {...result, plan};
   const recorded = withRevisionRecorded(plan, context, facts, leaving.length > 0 && joining.length === 0);
   return stored && source.stored
     ? withStoredUploads(recorded, stored, source.stored.uploads)
