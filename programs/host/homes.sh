@@ -13,7 +13,9 @@ END
   # Under root_squash, root may be able to create the directory but not to give it to the user.
   if install -d -m 0700 -o "$uid" -g "$gid" "$homes/$name"; then
     # The directory already belongs to the user, who could redirect a path in it. So the copy is made as the user.
-    [ ! -d /etc/skel ] || setpriv --reuid "$uid" --regid "$gid" --clear-groups cp -RP /etc/skel/. "$homes/$name"
+    # Root reads the files, because hardened hosts give them the mode 0600.
+    [ ! -d /etc/skel ] || tar -C /etc/skel -cf - . |
+      setpriv --reuid "$uid" --regid "$gid" --clear-groups tar -C "$homes/$name" --no-overwrite-dir -xpmf -
     continue
   fi
   [ ! -d "$homes/$name" ] || rmdir "$homes/$name"
