@@ -140,6 +140,7 @@ describe('logins', () => {
     const text = logins.flatMap((lines, pid) => lines.map((line) => `sshd\t1.0 sshd[${pid}]: ${line}\n`)).join('');
     const details = refusedLogins(viewOf('server1', text), new Set(['kim'])).map(({detail}) => detail);
     expect(details).toEqual(expected.map((word) => expect.stringContaining(word)));
+    expect(details.join()).not.toContain('10.0.0.9');
   });
 });
 

@@ -238,3 +238,7 @@ describe('the report of a host', () => {
     );
   });
 });
+
+it('output beyond the limit is an error, so that no part of a queue is taken for the whole', async () => {
+  expect((await command(['head', '-c', '5000000', '/dev/zero'])).error).toBe('head printed more than 4 MB');
+});

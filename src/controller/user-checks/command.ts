@@ -50,6 +50,8 @@ export async function command(argv: readonly string[], options: Options = {}): P
     for (const stream of [child.stdout, child.stderr]) stream.destroy();
     return {...text, firstOutputMs, hasTimedOut: true, error: noResponse(silenceMs)};
   }
+  if (text.output.length > maxOutputLength)
+    return {...text, firstOutputMs, hasTimedOut: false, error: `${argv[0]} printed more than 4 MB`};
   const error = text.output.trim() || `${argv[0]}: ${result.code ?? result.signal ?? `exit code ${result.exitCode}`}`;
   return {...text, firstOutputMs, hasTimedOut: false, ...(result.exitCode !== 0 && {error})};
 }

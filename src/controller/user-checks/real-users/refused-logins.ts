@@ -35,6 +35,7 @@ export function refusedLogins({host, sshd}: HostView, users: ReadonlySet<string>
   const shapeOf = ({user, refusal = ''}: Login): string => refusal.replaceAll(user, '').replace(/\d+/g, '');
   const [same = []] = largestGroups(refused, shapeOf);
   if (same.length < minRefusals) return [];
-  const detail = same.at(-1)?.refusal ?? '';
+  // Every user of the portal sees the finding, and pam_access names the address from which the user came.
+  const detail = (same.at(-1)?.refusal ?? '').replace(/ from [`'].*/, '');
   return [{check: 'refusals', kind: 'sshd', place: host, users: distinctUsers(same), detail}];
 }
