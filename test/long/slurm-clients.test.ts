@@ -40,11 +40,16 @@ it('a compute node skips a controller that does not respond, and uses it again w
 });
 
 it('the leadership of etcd leaves the active controller', async () => {
-  const slurm = slurmOn((await deployedLab()).lab);
-  const etcdctl = 'ETCDCTL_API=3 etcdctl --endpoints https://$(hostname -i):5012 --cacert ca.crt --cert host.crt';
-  const leads = async (host: string) =>
-    (await slurm.on(host, `cd /etc/hpcha-slurm && ${etcdctl} --key host.key endpoint status`)).split(', ')[4];
-  const leader = (await leads('server2')) === 'true' ? 'server2' : (await leads('server3')) === 'true' ? 'server3' : '';
-  await slurm.switchOver(leader);
-  await expect.poll(() => leads(leader), patience).toBe('false');
+  const {lab} = await deployedLab();
+  const slurm = slurmOn(lab);
+  const controllers = (await lab.state()).machines.filter(({name}) => name.startsWith('server'));
+  const endpoints = controllers.map(({address}) => `https://${address}:5012`).join(',');
+  const etcdctl = `ETCDCTL_API=3 etcdctl --endpoints ${endpoints} --cacert ca.crt --cert host.crt --key host.key`;
+  const leader = async () => {
+    const members = (await slurm.on('server1', `cd /etc/hpcha-slurm && ${etcdctl} endpoint status`)).split('\n');
+    return controllers[members.findIndex((line) => line.split(', ')[4] === 'true')]?.name;
+  };
+  const first = await leader();
+  await slurm.switchOver(first);
+  await expect.poll(leader, patience).toMatch(new RegExp(`^(?!${first})server`));
 });
