@@ -43,6 +43,11 @@ it("nginx's line is kept without the visitor's address and request", () => {
   expect(told('nginx', `${error}, client: 192.0.2.7, request: "PUT /api/files?path=merger"`)).toEqual([error]);
 });
 
+it("sshd's line is kept without the visitor's address", () => {
+  const line = 'sshd[7]: User probe from 192.0.2.7 not allowed because listed in DenyUsers';
+  expect(told('sshd', line)).toEqual([line.replace(' from 192.0.2.7', '')]);
+});
+
 /** Starts a process of that name under a UID that no account has. */
 async function impostor(name: string): Promise<void> {
   const child = spawn('perl', ['-e', '$0 = shift; <STDIN>', name], {uid: 54_321, gid: 54_321, cwd: '/'});

@@ -3,6 +3,12 @@
 import {cleanText} from '../../base/core/clean-text.ts';
 import type {HostChange} from '../../base/core/user-checks.ts';
 
+/** Every user of the portal sees a quoted line, so it must not say from where a visitor came, or with which request. */
+const visitorPatterns: Readonly<Record<string, RegExp>> = {
+  nginx: /, client: .*/s,
+  sshd: / (from|rhost=) ?\S+( port \d+)?/g,
+};
+
 export type LogLine = {readonly log: string; readonly text: string; readonly ageMs: number};
 export type HostReport = {readonly changes: readonly HostChange[]; readonly lines: readonly LogLine[]};
 
@@ -35,8 +41,7 @@ export function parseHostReport(host: string, text: string): HostReport {
   const lines = rows.flatMap(([kind, log = '', ...rest]) => {
     const line = kind === 'log' ? timed(rest.join(' '), zone) : undefined;
     if (line === undefined) return [];
-    // nginx appends the visitor's address and request.
-    const message = log === 'nginx' ? line.message.replace(/, client: .*/s, '') : line.message;
+    const message = line.message.replace(visitorPatterns[log] ?? '', '');
     return {log, text: shown(message), ageMs: Number(seconds) * 1000 - line.at};
   });
   return {changes: changes.toSorted((a, b) => rankOf(a) - rankOf(b)), lines};
