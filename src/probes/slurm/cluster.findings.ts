@@ -32,8 +32,8 @@ export const slurmClusterRecords = defineFindings({
     en: 'Slurm drained {count} of {total} compute nodes with the reason "{reason}": {nodes}',
     ko: 'Slurm이 계산 노드 {total}대 중 {count}대를 "{reason}" 사유로 drain했습니다: {nodes}',
     rule: {
-      en: 'Warning if the user slurm set the reason of a drained node, as slurmctld does after a prolog error. Critical if that affects more than 20 % of the nodes.',
-      ko: '경고: drain된 노드의 사유를 slurm 사용자가 설정한 경우(프롤로그 오류 등). 심각: 그런 노드가 20%를 넘는 경우.',
+      en: 'Warning if the user slurm set the reason of a drained node, as slurmctld does after a prolog error, or if slurmd has drained its own node. Critical if that affects more than 20 % of the nodes.',
+      ko: '경고: drain된 노드의 사유를 slurm 사용자가 설정한 경우(프롤로그 오류 등), 또는 slurmd가 자기 노드를 drain한 경우. 심각: 그런 노드가 20%를 넘는 경우.',
     },
     advice: {
       en: 'Look up the reason in the slurmd log of one of the nodes. Repair its cause, and then run `hpcha-tui slurm-node --nodes NODES --mode resume`. "Duplicate jobid" after a failover needs no repair. With the Slurm lease, such a node is undrained automatically. Before Slurm 20.11.5, that case can also have the reason "batch job complete failure", with "Duplicate job id" in slurmctld.log.',

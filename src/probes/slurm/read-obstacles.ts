@@ -67,9 +67,14 @@ export function mostFrequentOwner(text: string): {readonly user: string; readonl
     .toSorted((a, b) => b.jobs - a.jobs)[0];
 }
 
+/** slurmd drains its node as root, so only the reason tells that from an operator (slurm_update_node in its source). */
+const slurmdReasons = ['SlurmdSpoolDir is full', 'switch_g_job_postfini failed', 'Cannot collect energy data.'];
+
 /** slurmctld records its own drains under SlurmUser, and an operator's under that operator's name. */
 export function parseDrainsBySlurm(text: string, where: string): SlurmClusterFacts['badNodes'] {
-  const lines = text.match(/(?<=^slurm\|)[A-Za-z_]+[^|A-Za-z_\n]*\|\d+\|[^|\n]*\|.*/gm) ?? [];
+  const lines = [...text.matchAll(/^(slurm|root)\|([A-Za-z_]+[^|A-Za-z_\n]*\|\d+\|[^|\n]*\|(.*))/gm)].flatMap(
+    ([, user, line = '', reason = '']) => (user === 'slurm' || slurmdReasons.includes(reason) ? line : []),
+  );
   return parseNodes(lines.join('\n'), where).badNodes.filter(isDrained);
 }
 

@@ -49,6 +49,14 @@ it.each([
   ]);
 });
 
+it.each(['SlurmdSpoolDir is full', 'switch_g_job_postfini failed', 'Cannot collect energy data.'])(
+  'a node that slurmd drained as root with "%s" is a fault',
+  (reason) => {
+    const drainedBySlurm = parseDrainsBySlurm(`root|drained|1|c1|${reason}\n`, 'server1');
+    expect(judged(`drained|1|c1|${reason}`, {drainedBySlurm})).toContain('critical SlurmNodesDrainedBySlurm');
+  },
+);
+
 it('finds the user with the most jobs', () => {
   expect([mostFrequentOwner('kim\nlee\nlee\n'), mostFrequentOwner('')]).toEqual([{user: 'lee', jobs: 2}, undefined]);
 });
