@@ -21,7 +21,7 @@ export const plantedBugs = [
   {
     bug: 'a completion that does not wait for a save',
     guarantee: 'a finished job does not run again',
-    firstSeed: 245,
+    firstSeed: 359,
     file: 'hook/passing-messages.ts',
     from: 'SRUN_PING: 7001',
     to: 'REQUEST_COMPLETE_BATCH_SCRIPT: 5018',
@@ -61,7 +61,7 @@ export const plantedBugs = [
   {
     bug: 'a fencing token that does not grow',
     guarantee: 'a replaced slurmctld commands no node',
-    firstSeed: 84,
+    firstSeed: 225,
     file: 'active/network-gate.ts',
     from: 'Math.min(term, maxToken)',
     to: '1',
