@@ -17,7 +17,7 @@ export const licenseKeys = {
           .refine(([program]) => program?.startsWith('/'), 'a list that starts with the absolute path of a program')
           .optional()
           .describe(
-            'Program on the controllers, followed by its arguments, that prints the number of seats taken outside Slurm. It runs every minute as nobody. Jobs cannot use those seats.',
+            'Program on the controllers, followed by its arguments, that prints the number of seats taken outside Slurm. It runs every minute as the user nobody. Jobs cannot use those seats.',
           ),
       }),
     )
