@@ -1,7 +1,7 @@
 // Plans each phase for the new configuration and for the applied ones, on the same snapshot.
 
 import {type Finding, isOverridden} from '../../base/core/finding.ts';
-import {managedServices, serviceTable} from '../../base/core/service.ts';
+import {serviceOfPhase} from '../../base/core/service.ts';
 import {type Snapshot, withHostReading} from '../../base/core/snapshot.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {ActionContext, AppliedRevision} from '../action.ts';
@@ -53,7 +53,7 @@ function withSiteFilesOf({siteFiles}: AppliedRevision, snapshot: Snapshot): Snap
 }
 
 function withoutServiceOf({number}: Phase, snapshot: Snapshot, config: ClusterConfig): Snapshot {
-  const service = managedServices.find((id) => serviceTable[id].phase === number);
+  const service = serviceOfPhase(number);
   if (service === undefined) return snapshot;
   return hostnames(config.nodes.controllers).reduce(
     (state, host) => withHostReading(state, service, host, {kind: 'none', why: 'not-deployed'}),

@@ -5,7 +5,7 @@ import type {Check} from '../../base/core/check.ts';
 import type {SurveyFacts} from '../../base/core/facts/survey.ts';
 import type {Finding} from '../../base/core/finding.ts';
 import type {Stage, Step} from '../../base/core/plan.ts';
-import {type HostName, majorityOf, managedServices, serviceTable} from '../../base/core/service.ts';
+import {type HostName, majorityOf, serviceOfPhase} from '../../base/core/service.ts';
 import {readingOf, type Snapshot, withHostReading} from '../../base/core/snapshot.ts';
 import {isInMaintenance} from '../../engine/cluster/keepalived.ts';
 import {presenceFromPeers} from '../../engine/cluster/presence.ts';
@@ -106,5 +106,5 @@ export function withClusterStepsMoved({stages, steps}: PlanFragment, observed: O
 
 /** The stages without a service of their own, such as the preflight, need Slurm's commands. */
 function takesPartIn({phase}: Stage, {services}: ControllerConfig): boolean {
-  return services[managedServices.find((id) => serviceTable[id].phase === phase) ?? 'slurm'];
+  return services[serviceOfPhase(phase) ?? 'slurm'];
 }

@@ -35,6 +35,11 @@ export const services = Object.keys(table) as readonly ServiceId[];
 export const managedServices = services.filter((id) => id !== 'host');
 export const essentialServices = services.filter((id) => serviceTable[id].countsForTolerance);
 
+/** The phases that prepare and verify have no service. */
+export function serviceOfPhase(phase: number | undefined): ManagedService | undefined {
+  return managedServices.find((id) => serviceTable[id].phase === phase);
+}
+
 /** Builds a record with one value per service. */
 export function mapServices<T>(of: (id: ServiceId) => T): Readonly<Record<ServiceId, T>> {
   return Object.fromEntries(services.map((id) => [id, of(id)])) as Record<ServiceId, T>;

@@ -12,3 +12,15 @@ export function systemCode(thrown: unknown): string | undefined {
     return undefined;
   return ('errno' in thrown ? unnamedErrors.get(thrown.errno) : undefined) ?? thrown.code;
 }
+
+/**
+ * Resolves to null only for ENOENT. Every other error is passed on, because an unreadable state is not an absent one.
+ */
+export async function unlessMissing<T>(operation: Promise<T>): Promise<T | null> {
+  try {
+    return await operation;
+  } catch (thrown) {
+    if (systemCode(thrown) === 'ENOENT') return null;
+    throw thrown;
+  }
+}

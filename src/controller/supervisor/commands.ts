@@ -3,8 +3,8 @@
 
 import {dirname} from 'node:path';
 import {leasePaths, supervisorCommand} from '../../base/core/slurm-lease.ts';
+import {unlessMissing} from '../../base/core/system-code.ts';
 import {type ClusterAccess, openClusterAccess} from './cluster-access.ts';
-import {unlessMissing} from './files.ts';
 import {nameSuccessor, readControlRecords, readLeaseRecords, readLostJobs} from './lease/records.ts';
 import {emptyState, readStateDirectory, replaceHead} from './replace-head.ts';
 import {runSupervisor} from './run-supervisor.ts';

@@ -2,8 +2,8 @@
 // an empty state.
 
 import {leaseSeconds} from '../../base/core/slurm-lease.ts';
+import {unlessMissing} from '../../base/core/system-code.ts';
 import type {ClusterAccess} from './cluster-access.ts';
-import {unlessMissing} from './files.ts';
 import {HeldLease} from './lease/held-lease.ts';
 import {lostJobsPut, nameSuccessor} from './lease/records.ts';
 import {StateCapture} from './state/capture.ts';

@@ -4,13 +4,13 @@
 import {behindFlag} from '../../base/core/catch-up.ts';
 import type {SupervisorProblem, SupervisorStatus} from '../../base/core/facts/slurm-lease.ts';
 import {leasePaths, leaseSeconds, maxDiskFaultSeconds} from '../../base/core/slurm-lease.ts';
+import {unlessMissing} from '../../base/core/system-code.ts';
 import {refreshDaemonConf} from './active/daemon-conf.ts';
 import {deleteRetiredJobs, retireState} from './active/prepare-state.ts';
 import {RegistrationWatch} from './active/registration.ts';
 import {runTerm} from './active/term.ts';
 import {type ClusterAccess, openClusterAccess} from './cluster-access.ts';
 import {type DiskFault, watchDisk} from './disk-watch.ts';
-import {unlessMissing} from './files.ts';
 import {HeldLease} from './lease/held-lease.ts';
 import {readControlRecords, readLeaseRecords} from './lease/records.ts';
 import {createChangeLogger, errorText, repeatUntil, terminationSignal} from './runtime.ts';

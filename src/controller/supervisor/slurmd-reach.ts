@@ -3,7 +3,7 @@
 import {mapConcurrently} from '../../base/core/concurrency.ts';
 import type {SupervisorStatus} from '../../base/core/facts/slurm-lease.ts';
 import {leasePaths, leasePorts, maxStatusAgeSeconds} from '../../base/core/slurm-lease.ts';
-import {unlessMissing} from './files.ts';
+import {unlessMissing} from '../../base/core/system-code.ts';
 import type {HttpClient, System} from './system/system.ts';
 
 /** Resolves to those of the addresses that accept no connection. */

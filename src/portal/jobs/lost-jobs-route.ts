@@ -3,7 +3,7 @@
 import {readFile} from 'node:fs/promises';
 import * as z from 'zod';
 import {leasePaths} from '../../base/core/slurm-lease.ts';
-import {systemCode} from '../../base/core/system-code.ts';
+import {unlessMissing} from '../../base/core/system-code.ts';
 import type {WebApp, WebContext} from '../app/web-app.ts';
 import {callerOf} from '../session/gate.ts';
 
@@ -17,15 +17,12 @@ const lossSchema = z.object({at: z.int(), ...ownJobs});
 
 /** The file exists only on clusters with the lease, and only while this controller's state store runs. */
 export async function readLosses(user: string | null, path: string): Promise<z.infer<typeof lossSchema>[]> {
-  try {
-    const {lostJobs} = storeStatusSchema.parse(JSON.parse(await readFile(path, 'utf8')));
-    return lostJobs.flatMap(({at, owners}) =>
-      owners.filter((owner) => owner.user === user).map(({count, ids}) => ({at, count, ids})),
-    );
-  } catch (thrown) {
-    if (systemCode(thrown) === 'ENOENT') return [];
-    throw thrown;
-  }
+  const text = await unlessMissing(readFile(path, 'utf8'));
+  if (text === null) return [];
+  const {lostJobs} = storeStatusSchema.parse(JSON.parse(text));
+  return lostJobs.flatMap(({at, owners}) =>
+    owners.filter((owner) => owner.user === user).map(({count, ids}) => ({at, count, ids})),
+  );
 }
 
 export function addLostJobsRoute(app: WebApp, context: WebContext): void {

@@ -1,5 +1,6 @@
 // Reads the results that the user checks have recorded on a controller. The probe itself runs none of them.
 
+import {isRecord, jsonOrUndefined} from '../../base/core/json.ts';
 import {
   type Explanation,
   needsExplanation,
@@ -12,14 +13,10 @@ import {completeStdout} from '../option-files.ts';
 import {linesByFile} from '../read-kit.ts';
 import {userCheckLogsCommand} from './commands.ts';
 
-/** Returns the fields of a JSON object, or none. */
+/** A line that was cut off has no fields. Its count of failures is still valid. */
 function fieldsOf(json: string): Readonly<Record<string, unknown>> {
-  try {
-    return {...JSON.parse(json)};
-  } catch {
-    // The line was cut off. Its count of failures is still valid.
-    return {};
-  }
+  const parsed = jsonOrUndefined(json);
+  return isRecord(parsed) ? parsed : {};
 }
 
 type Kinds = {string: string; number: number; boolean: boolean};

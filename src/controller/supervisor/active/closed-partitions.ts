@@ -5,7 +5,7 @@
 
 import {splitRows} from '../../../base/core/slurm/rows.ts';
 import {slurmEntities, slurmLines, slurmValue} from '../../../base/core/slurm-conf.ts';
-import {unlessMissing} from '../files.ts';
+import {unlessMissing} from '../../../base/core/system-code.ts';
 import type {System} from '../system/system.ts';
 
 /** It is in the state directory, so that it is replicated. */

@@ -6,7 +6,7 @@
 import {dirname} from 'node:path';
 import {slurmLines} from '../../../base/core/slurm-conf.ts';
 import type {SupervisorSettings} from '../../../base/core/slurm-lease.ts';
-import {unlessMissing} from '../files.ts';
+import {unlessMissing} from '../../../base/core/system-code.ts';
 import {ownAddress} from '../runtime.ts';
 import type {System} from '../system/system.ts';
 

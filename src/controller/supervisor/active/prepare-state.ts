@@ -3,7 +3,7 @@
 // Invariant: slurmctld starts only in a directory that this process made from the verified packs of the last saved
 // generation, or from a newer tail of the same term. Whatever an earlier term left on this host is never used.
 
-import {unlessMissing} from '../files.ts';
+import {unlessMissing} from '../../../base/core/system-code.ts';
 import {errorText} from '../runtime.ts';
 import {withoutWaitingMarks} from '../state/accounting-index.ts';
 import {type Generation, generationName} from '../state/generation.ts';

@@ -6,7 +6,7 @@
 
 import {createHash} from 'node:crypto';
 import {dirname, resolve} from 'node:path';
-import {unlessMissing} from '../files.ts';
+import {unlessMissing} from '../../../base/core/system-code.ts';
 import type {System} from '../system/system.ts';
 
 /** It is in the state directory, so that it is replicated with the files that it describes. */

@@ -2,7 +2,7 @@
 
 import type {SupervisorProblem} from '../../../base/core/facts/slurm-lease.ts';
 import {leasePaths, type SupervisorSettings} from '../../../base/core/slurm-lease.ts';
-import {unlessMissing} from '../files.ts';
+import {unlessMissing} from '../../../base/core/system-code.ts';
 import {installHook, proveHook} from '../hook/start-hook.ts';
 import type {Put} from '../lease/etcd.ts';
 import {lostJobsPut} from '../lease/records.ts';

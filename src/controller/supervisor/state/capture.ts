@@ -4,7 +4,7 @@
 // directory before the job can be saved, and job_state is always read before the directories.
 
 import {mapConcurrently} from '../../../base/core/concurrency.ts';
-import {unlessMissing} from '../files.ts';
+import {unlessMissing} from '../../../base/core/system-code.ts';
 import {createChangeLogger} from '../runtime.ts';
 import type {System} from '../system/system.ts';
 import {isIssuedSince, type JobIdRange, jobIdRangeOf} from './job-ids.ts';

@@ -6,7 +6,7 @@
 import {dirname} from 'node:path';
 import type {StoreStatus} from '../../../base/core/facts/slurm-lease.ts';
 import {leasePaths} from '../../../base/core/slurm-lease.ts';
-import {unlessMissing} from '../files.ts';
+import {unlessMissing} from '../../../base/core/system-code.ts';
 import type {System} from '../system/system.ts';
 
 const mib = 1024 ** 2;

@@ -2,8 +2,8 @@
 
 import type {GenerationSummary, SupervisorStatus} from '../../../base/core/facts/slurm-lease.ts';
 import {leasePaths} from '../../../base/core/slurm-lease.ts';
+import {unlessMissing} from '../../../base/core/system-code.ts';
 import type {ClusterAccess} from '../cluster-access.ts';
-import {unlessMissing} from '../files.ts';
 import {writeLostJobs} from '../lease/records.ts';
 import {type Generation, generationName, packsOf, summaryOf} from '../state/generation.ts';
 import {isIssuedSince, jobIdRangeOf} from '../state/job-ids.ts';

@@ -1,7 +1,7 @@
 // The replica of Slurm's state on this host's own disk: packs, the generations that name them, and the tails of its own
 // terms.
 
-import {unlessMissing} from '../files.ts';
+import {unlessMissing} from '../../../base/core/system-code.ts';
 import {errorText} from '../runtime.ts';
 import {
   type Generation,
