@@ -4,7 +4,8 @@
 set -eu
 mode=$1 bin=$2 kept=$3
 shift 3
-config=$("${bin}scontrol" show config)
+# scontrol prints the settings and still exits with 1 unless the first controller is the active one.
+config=$("${bin}scontrol" show config) || printf '%s\n' "$config" | grep -q '^ClusterName '
 # squeue rejects a name that has no Unix account, so the users are compared here.
 read_queue() { queue=$("${bin}squeue" --noheader --all --format='%u %T' ) && queue=$(printf '%s\n' "$queue" | sort -u); }
 states_of() { printf '%s\n' "$queue" | awk -v user="$1" '$1 == user { print $2 }'; }

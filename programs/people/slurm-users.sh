@@ -9,7 +9,8 @@ shift 4
 change() { [ "$mode" = apply ] || exit 1; "${bin}sacctmgr" -i "$@"; }
 has_line() { printf '%s\n' "$1" | grep -qxF "$2"; }
 
-config=$("${bin}scontrol" show config)
+# scontrol prints the settings and still exits with 1 unless the first controller is the active one.
+config=$("${bin}scontrol" show config) || printf '%s\n' "$config" | grep -q '^ClusterName '
 printf '%s\n' "$config" | grep -qiE '^AccountingStorageEnforce *= *none' || set --
 submitters=$("${bin}squeue" --noheader --all --format=%u)
 submitters=$(printf '%s\n' "$submitters" | sort -u)

@@ -72,3 +72,14 @@ it.each([
   const host = scratchHost({getent: 'echo kim:x:2001', ps: `echo '${process}'`});
   expect(host.run(programText('people/kill-processes.sh'), 'check', 'kim').status).toBe(status);
 });
+
+it.each([
+  ['prints the settings, as while the first controller is a standby', 'echo "ClusterName = lab"; exit 1', 0],
+  ['prints nothing', 'exit 1', 1],
+])('if scontrol exits with 1 and %s, the checks exit with the right code', (_case, scontrol, status) => {
+  const host = scratchHost({scontrol, squeue: '', sacctmgr: ''});
+  expect([
+    host.run(programText('people/slurm-users.sh'), 'check', '', 'f', '').status,
+    host.run(programText('people/cancel-jobs.sh'), 'check', '', 'kept', 'kim').status,
+  ]).toEqual([status, status]);
+});
