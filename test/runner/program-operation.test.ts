@@ -6,7 +6,7 @@ import {createHash, randomBytes} from 'node:crypto';
 import {mkdtempSync, readFileSync, rmSync, statSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {gunzipSync} from 'node:zlib';
-import {afterEach, describe, expect, it} from 'vitest';
+import {afterEach, describe, expect, it, vi} from 'vitest';
 import type {Argv} from '../../src/base/core/argv.ts';
 import type {ApplyContext, ProgramSource} from '../../src/engine/runner/operations/contract.ts';
 import {programKind} from '../../src/engine/runner/operations/program.ts';
@@ -79,6 +79,20 @@ describe('the inspection', () => {
     const {local} = aProgram();
     const context = contextOf(realHost(), async () => ({path: local}));
     expect(await programKind.inspect({kind: 'program', path: local}, context, signal)).toEqual({needed: false});
+  });
+
+  it('reads the executable of a host once, and again after it has changed', async () => {
+    const [{local, content}, there] = [aProgram(), aProgram()];
+    writeFileSync(there.local, content);
+    const host = realHost();
+    const inspect = vi.spyOn(host.inspector, 'inspect');
+    const context = contextOf(host, async () => ({path: local}));
+    const isNeeded = async () =>
+      (await programKind.inspect({kind: 'program', path: there.local}, context, signal)).needed;
+    expect([await isNeeded(), await isNeeded()]).toEqual([false, false]);
+    expect(inspect.mock.calls.filter(([argv]) => argv.includes('hpcha-digest'))).toHaveLength(1);
+    writeFileSync(there.local, there.content);
+    expect(await isNeeded()).toBe(true);
   });
 
   it('shows the old and the new digest if the host has another build', async () => {

@@ -5,7 +5,7 @@ import {HpchaError} from '../../../base/core/error.ts';
 import type {ProgramOperation} from '../../../base/core/operation.ts';
 import {t} from '../../../base/text/phrases.ts';
 import {digestCommand, digestTimeoutMs, fileDigest, sendProgram} from '../send-file.ts';
-import type {InspectContext, OperationKind} from './contract.ts';
+import {type InspectContext, inspectTimeoutMs, type OperationKind} from './contract.ts';
 
 /** Concurrent phases install the same executable. Two uploads to one host would write into the same partial file. */
 const uploads = new Map<string, Promise<void>>();
@@ -13,8 +13,7 @@ const uploads = new Map<string, Promise<void>>();
 export const programKind: OperationKind<ProgramOperation> = {
   async inspect({path}, context, signal) {
     const wanted = await fileDigest(await localProgram(context));
-    const remoteDigest = await context.inspector.inspect(digestCommand(path), {timeoutMs: digestTimeoutMs}, signal);
-    const found = remoteDigest.exitCode === 0 ? (remoteDigest.stdout.trim().split(/\s+/)[0] ?? '') : '';
+    const found = await remoteDigest(path, context, signal);
     if (found === wanted) return {needed: false};
     return {needed: true, diff: `${path}: sha256 ${found.slice(0, 12) || 'none'} → ${wanted.slice(0, 12)}\n`};
   },
@@ -32,6 +31,23 @@ export const programKind: OperationKind<ProgramOperation> = {
     return {saw: `sha256 ${(await fileDigest(local)).slice(0, 12)}`};
   },
 };
+
+/** Every phase checks the executable. It is read again only if its inode or the time of its last change differs. */
+const remoteDigests = new Map<string, string>();
+
+/** Empty if the file does not exist. */
+async function remoteDigest(path: string, {inspector}: InspectContext, signal: AbortSignal): Promise<string> {
+  const stat = await inspector.inspect(['stat', '-Lc', '%i %s %z', path], {timeoutMs: inspectTimeoutMs}, signal);
+  if (stat.exitCode !== 0) return '';
+  const key = [inspector.host, path, stat.stdout].join(' ');
+  const known = remoteDigests.get(key);
+  if (known !== undefined) return known;
+  const {exitCode, stdout} = await inspector.inspect(digestCommand(path), {timeoutMs: digestTimeoutMs}, signal);
+  if (exitCode !== 0) return '';
+  const digest = stdout.trim().split(/\s+/)[0] ?? '';
+  remoteDigests.set(key, digest);
+  return digest;
+}
 
 async function localProgram({program, inspector}: InspectContext): Promise<string> {
   const source = (await program?.()) ?? {path: null, why: t('this run has no hpcha-tui executable to upload')};
