@@ -126,6 +126,21 @@ test.each(['failing', 'maintenance', ''])(
   },
 );
 
+test.each([
+  [0, 0],
+  [5, 1],
+  [-3600, 1],
+])('%i s after no peer was in service, a failed check exits with %i if one is', async (seconds, exit) => {
+  says = 'failing';
+  await check(null);
+  const record = join(directory, 'no-healthy-peer');
+  expect(Number(readFileSync(record, 'utf8'))).toBeCloseTo(Date.now() / 1000, -2);
+  const now = Math.floor(Date.now() / 1000);
+  writeFileSync(record, `${now - seconds}\n`);
+  says = 'in-service';
+  expect(await check(null)).toEqual({exit, result: 'fail'});
+});
+
 // keepalived fails a check after 5 s, so the timeouts of dead peers must not add up.
 test('all peers are queried at the same time, and one that is in service is enough', async () => {
   peers = Array(4).fill('127.0.0.1');
