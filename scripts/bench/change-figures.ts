@@ -42,7 +42,10 @@ export async function changeFigures(lab: Lab): Promise<void> {
   const hosts = [...nodes.controllers, ...nodes.compute_nodes].map(({hostname}) => hostname);
   const [first, setup] = [hosts.slice(0, 1), () => hpcha(lab, 'setup', '--yes')];
   const limit = (document: Document, max_time: string) =>
-    document.setIn(['slurm', 'partitions'], document.createNode([{name: 'bench', nodes: hosts.slice(-1), max_time}]));
+    document.setIn(
+      ['slurm', 'partitions'],
+      document.createNode([{name: 'bench', nodes: hosts.slice(-1), default: true, max_time}]),
+    );
   await edit(lab, (document) => limit(document, '4:00:00'));
   await setup();
 
