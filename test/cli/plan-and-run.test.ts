@@ -77,6 +77,16 @@ describe('evidence that an action asks for', () => {
   });
 });
 
+it('the next part of an operation runs with the first plan that is not refused', async () => {
+  const finding = {code: 'ControllerUnseen', level: 'critical', where: 'server1', params: {why: 'no response'}};
+  const parts = [
+    {kind: 'plan', plan: {...plan, continues: true}},
+    {kind: 'plan', plan},
+  ];
+  const session = sessionOf(fakeIo(), ...parts, {kind: 'refusal', findings: [finding]});
+  expect(await planInSession(session, invocation(false, true), async () => 0)).toBe(0);
+});
+
 it('the preview of an upgrade prints the packages of the hosts before the plan', async () => {
   const io = fakeIo();
   const flags = {dryRun: true, yes: false, overrides: []};

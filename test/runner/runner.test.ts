@@ -327,6 +327,19 @@ describe('the plan that was confirmed', () => {
     expect(names.flatMap((name) => [...cluster.host(name).files.keys()])).toEqual([]);
     expect(names.map((name) => cluster.host(name).lock)).toEqual([null, null, null]);
   });
+
+  it.each([
+    {continues: true, refusals: 2, result: 'done'},
+    {continues: true, refusals: Infinity, result: 'failed'},
+    {continues: undefined, refusals: 1, result: 'failed'},
+  ])('is $result after $refusals refusals if continues is $continues', async ({continues, refusals, result}) => {
+    const wanted = {...onePlan(), continues};
+    const finding = {code: 'ControllerUnseen', level: 'critical', where: 'a', params: {why: 'no response'}};
+    let attempts = 0;
+    const replan = async () =>
+      attempts++ < refusals ? {kind: 'refusal', findings: [finding]} : {kind: 'plan', plan: wanted};
+    expect((await run(new FakeCluster(...names), wanted, {replan})).result).toBe(result);
+  });
 });
 
 describe('secrets', () => {

@@ -123,3 +123,6 @@ export type PlanResult =
   | {readonly kind: 'plan'; readonly plan: Plan}
   | {readonly kind: 'needs-evidence'; readonly plan: Plan; readonly why: Text}
   | {readonly kind: 'refusal'; readonly findings: readonly Finding[]; readonly evidence?: EvidenceTable};
+
+/** How long a refusal may last between the plans of one operation, while restarted services become healthy. */
+export const continuationWait = {timeoutMs: 180_000, pauseMs: 3000} as const;

@@ -5,10 +5,11 @@ import {toHpchaError} from '../../base/core/error.ts';
 import type {Finding} from '../../base/core/finding.ts';
 import type {Text} from '../../base/core/message.ts';
 import type {Permit} from '../../base/core/permit.ts';
-import type {Plan} from '../../base/core/plan.ts';
+import {continuationWait, type Plan, type PlanResult} from '../../base/core/plan.ts';
 import {isLarge} from '../../base/core/plan-packing.ts';
 import type {RunResult, RunStop} from '../../base/core/run-event.ts';
 import type {Secret} from '../../base/core/secret.ts';
+import {retry} from '../../base/system/retry.ts';
 import {t} from '../../base/text/phrases.ts';
 import type {HostConnection} from '../transport/host.ts';
 import {createAnnouncer} from './announce-change.ts';
@@ -126,7 +127,7 @@ class Runner {
     lock: LockHeartbeat,
   ): Promise<RunEnd> {
     this.lockStatus = t('checking the plan against the current cluster state');
-    assertPlanUnchanged(this.request.plan, this.request.planHash, await this.deps.replan(this.signal));
+    assertPlanUnchanged(this.request.plan, this.request.planHash, await this.replan());
     this.lockStatus = t('reading generated secrets');
     const provide = async (plan: Plan, signal: AbortSignal): Promise<void> => {
       const names = generatedSecretNames(plan);
@@ -149,6 +150,14 @@ class Runner {
     );
     for (const finding of await logs.finish()) this.journal.emit({type: 'note', finding});
     return {execution, stop: null};
+  }
+
+  /** One slow probe must not leave an operation of several runs half done, with no operator to start it again. */
+  private replan(): Promise<PlanResult> {
+    const isFinal = ({kind}: PlanResult): boolean =>
+      kind !== 'refusal' || this.request.plan.continues !== true || this.stops.reason() !== null;
+    const limits = {...continuationWait, clock: this.deps.clock, signal: this.signal};
+    return retry(() => this.deps.replan(this.signal), {until: isFinal, ...limits});
   }
 
   private executeDeps(permit: Permit, logs: PhaseLogs, lock: LockHeartbeat): ExecuteDeps {

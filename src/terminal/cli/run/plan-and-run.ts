@@ -4,7 +4,7 @@
 import {isNoResponse} from '../../../base/core/error.ts';
 import type {Language} from '../../../base/core/message.ts';
 import {translate} from '../../../base/core/message.ts';
-import type {Plan, PlanResult} from '../../../base/core/plan.ts';
+import {continuationWait, type Plan, type PlanResult} from '../../../base/core/plan.ts';
 import type {RunProgress} from '../../../base/core/run-progress.ts';
 import type {Snapshot} from '../../../base/core/snapshot.ts';
 import {retry} from '../../../base/system/retry.ts';
@@ -25,6 +25,8 @@ import {changeLines, evidenceLines, lossText, noteText, planText, refusalText} f
 import type {Session} from './session.ts';
 import {withSession} from './session.ts';
 
+type SessionPlan = Awaited<ReturnType<Session['plan']>>;
+
 /** The number of runs that may collect evidence before planning is given up. */
 const maxEvidenceRuns = 4;
 
@@ -39,11 +41,16 @@ export async function planAndRun(io: CliIo, invocation: Invocation): Promise<num
  * Plans and runs the action, and plans again after each run that only collected evidence. Resolves to 3 if that never
  * leads to a final plan.
  */
-export async function planInSession(session: Session, invocation: Invocation, run: typeof runPlan): Promise<number> {
+export async function planInSession(
+  session: Session,
+  invocation: Invocation,
+  run: typeof runPlan,
+  first?: SessionPlan,
+): Promise<number> {
   const {io} = session;
   const language = languageOf(invocation.options, io.env);
   for (let collected = 0; ; collected += 1) {
-    const {answer, snapshot, holders} = await session.plan(invocation.request);
+    const {answer, snapshot, holders} = (collected === 0 && first) || (await session.plan(invocation.request));
     if (answer.kind === 'refusal') return refused(io, answer, snapshot, invocation);
     if (answer.kind === 'plan') await invocation.planned?.(session, snapshot, language, answer.plan);
     if (invocation.flags.dryRun) return dryRun(session, answer, invocation, language);
@@ -57,11 +64,6 @@ export async function planInSession(session: Session, invocation: Invocation, ru
   }
 }
 
-/** How long a multi-part operation waits for restarted services to become healthy before it plans its next part. */
-const settleMs = 180_000;
-
-const replanIntervalMs = 3000;
-
 /** Waits until the next part of a multi-part operation is no longer refused, and runs it without a new confirmation. */
 async function continueWhenUnblocked(
   session: Session,
@@ -71,17 +73,17 @@ async function continueWhenUnblocked(
 ): Promise<number> {
   const {signal} = session.io;
   let lastBlockerCode = '';
-  const isUnblocked = async (): Promise<boolean> => {
-    const {answer} = await session.plan(invocation.request);
-    if (answer.kind !== 'refusal') return true;
-    const [blocker] = answer.findings;
+  const plan = async (): Promise<SessionPlan> => {
+    const planned = await session.plan(invocation.request);
+    if (planned.answer.kind !== 'refusal') return planned;
+    const [blocker] = planned.answer.findings;
     if (blocker !== undefined && blocker.code !== lastBlockerCode)
       session.io.stderr(`… ${findingText(blocker, languageOf(invocation.options, session.io.env))}\n`);
     lastBlockerCode = blocker?.code ?? '';
-    return false;
+    return planned;
   };
-  if (!signal.aborted)
-    await retry(isUnblocked, {until: Boolean, pauseMs: replanIntervalMs, timeoutMs: settleMs, signal});
+  if (signal.aborted) return 130;
+  const next = await retry(plan, {until: ({answer}) => answer.kind !== 'refusal', ...continuationWait, signal});
   if (signal.aborted) return 130;
   return planInSession(
     session,
@@ -95,6 +97,7 @@ async function continueWhenUnblocked(
       },
     },
     run,
+    next,
   );
 }
 
