@@ -41,7 +41,7 @@ const expectedOrder: Readonly<Record<keyof typeof lifecyclePlans, string>> = {
     members-redis redis-restart slurm-try slurm-ground slurm-munge
     slurm-job-services slurm-state members-slurmctld members-slurmdbd
     slurm-accounting slurm-cluster ${slurmDaemons} vip-files vip-members vip-first vip-others vip-reload web-files
-    ${web} ${verify}`,
+    ${web} ${verify} members-secrets`,
   'node remove, a compute node': `
     preflight members-drain prepare port-guard ${glusterfs} ${mariadb} redis-files redis-start redis-sentinels
     redis-settings redis-restart slurm-try slurm-ground slurm-munge ${lease} ${stateImport} slurm-accounting
@@ -52,7 +52,7 @@ const expectedOrder: Readonly<Record<keyof typeof lifecyclePlans, string>> = {
     slurm-try slurm-ground slurm-munge
     slurm-job-services slurm-state members-slurmctld members-slurmdbd slurm-primary slurm-standbys
     slurm-nodes slurm-restart slurm-restart-nodes slurm-nodes-ready user-checks vip-files vip-members vip-first
-    vip-others vip-reload ${verify} members-garb`,
+    vip-others vip-reload ${verify} members-garb members-secrets`,
   adopt: `
     preflight adopt-begin adopt-mariadb prepare port-guard ${glusterfs} vip-files vip-members adopt-vip-standbys
     adopt-vip-owner vip-first vip-others vip-reload ${mariadbToTls} adopt-redis redis-files redis-start redis-meet

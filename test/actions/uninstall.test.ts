@@ -64,7 +64,7 @@ describe('the plan', () => {
     expect(commandsOf()).toEqual(expect.arrayContaining(reverted));
     const kept = [...reverted, '/etc/hpcha', '/var/log/**', '/var/backups/**', '/run/**', '/mnt/**', '/data/**'];
     const purgedWithPackage = '/etc/nginx/nginx.conf';
-    const data = installedServices(configWith(3)).flatMap((service) => service.data);
+    const data = installedServices(configWith(3)).flatMap(({data, secrets = []}) => [...data, ...secrets]);
     const patterns = [...ownFiles, ...ownData, ...data, purgedWithPackage].flatMap((path) => [path, `${path}/**`]);
     const plans = await Promise.all(
       Object.entries(samplePlans).flatMap(([name, plan]) => (/^setup( of| with a login|$)/.test(name) ? plan() : [])),

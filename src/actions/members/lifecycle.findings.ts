@@ -164,6 +164,16 @@ export const lifecycleRecords = defineFindings({
       '이 네트워크에 다시 연결하기 전에 재설치하십시오.',
     ],
   }),
+  MembersKeepSecrets: notice({
+    en: [
+      "The cluster's secrets cannot be deleted from {hosts}, because no host of that name was reached.",
+      'Erase the disks. If you cannot, run these commands afterwards, and change the passwords of outside services, such as the directory: {commands}',
+    ],
+    ko: [
+      '해당 이름의 호스트에 접속하지 못해 {hosts}에서 클러스터의 비밀 값을 삭제할 수 없습니다.',
+      '디스크를 지우십시오. 지울 수 없다면 실행이 끝난 뒤 디렉터리 등 외부 서비스의 비밀번호를 바꾸고 다음 명령을 실행하십시오: {commands}',
+    ],
+  }),
   UpgradeThere: refusal({
     en: ['All hosts already run {to}.', 'To update their packages, run hpcha-tui upgrade without --to.'],
     ko: ['모든 호스트가 이미 {to}입니다.', '패키지만 갱신하려면 --to 없이 hpcha-tui upgrade를 실행하십시오.'],

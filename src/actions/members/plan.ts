@@ -4,11 +4,12 @@
 // `node replace OLD --with NEW` as "add NEW, remove OLD". It saves the file after the confirmation, or for `remove`
 // after the run has succeeded.
 //
-// `orderedStages` below is the whole order. It refers to four files:
+// `orderedStages` below is the whole order. It refers to five files:
 //   ../extension-points.ts   the phases of `setup`, and the positions in between
 //   stages.ts                the added stages for Galera, Redis, Slurm and the removed hosts
 //   volume.ts                the added stages for GlusterFS
 //   from-minority.ts         the added stages for Redis and Slurm if half or more of the controllers were lost
+//   removed-secrets.ts       the deletion of the secrets on the removed hosts
 
 import {applyOverrides, type Finding} from '../../base/core/finding.ts';
 import type {Text} from '../../base/core/message.ts';
@@ -29,6 +30,7 @@ import {allPhases, planChange, planSetup} from '../setup.ts';
 import {describeChange, type MembershipChange, type MembershipInput} from './change.ts';
 import {type LeaseRebuild, planLeaseRebuild, promoteRedisReplica} from './from-minority.ts';
 import {membershipBlockers} from './refusals.ts';
+import {deleteSecretsOfRemovedHosts, keptSecretsNotes} from './removed-secrets.ts';
 import {
   checkThenDrain,
   disableRemovedHosts,
@@ -80,6 +82,8 @@ function orderedStages(change: MembershipChange, {maintenance, volume, setup, le
     }),
     // 6. Check that a new brick has every file. This lists the whole volume, so the services do not wait for it.
     volume.comparison,
+    // 7. Delete the secrets on every removed host that is reachable. Until here, a failed run leaves it able to return.
+    deleteSecretsOfRemovedHosts(change),
   );
 }
 
@@ -151,7 +155,7 @@ function planWithSetup(change: MembershipChange, {volume, lease, isFromMinority,
     action: 'node',
     title: planTitle(input),
     danger: removedController === undefined ? 'disruptive' : 'destructive',
-    notes: [...warnings, ...keepOff, ...setup.plan.notes],
+    notes: [...warnings, ...keepOff, ...keptSecretsNotes(change), ...setup.plan.notes],
     without: deadControllers,
   };
   if (!change.changesControllers) return {kind: 'plan', plan};

@@ -1,9 +1,14 @@
-// What `setup` adds to a host, and which of it `uninstall` removes. Paths and package names are shell patterns.
+// What `setup` adds to a host, and which of it `uninstall` and `node remove` take away. Paths and package names are shell
+// patterns.
 
+import {adoptionDirectory} from '../../base/core/facts/inventory.ts';
 import {appliedRevisionFile, backlogFile, revisionsDirectory} from '../../base/core/revisions.ts';
 import {generatedSecretsDirectory} from '../../base/core/secret.ts';
-import {galeraTlsDirectory} from '../../base/core/written-files.ts';
+import {userCheckStateDirectory} from '../../base/core/user-check-settings.ts';
+import {galeraTlsDirectory, lastWrittenDirectory} from '../../base/core/written-files.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
+import {firstInstance, secondInstance, sentinelFile} from '../redis/instances.ts';
+import {mungeKeyFile} from '../slurm/deploy-munge.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {scriptsDirectory, systemdDirectory} from '../web/paths.ts';
 
@@ -19,6 +24,8 @@ export type InstalledService = {
   /** The packages and the data are removed only with --purge. */
   readonly packages: readonly string[];
   readonly data: readonly string[];
+  /** These are removed with the data, and also when the host leaves the cluster. */
+  readonly secrets?: readonly string[];
   readonly isAlsoOnNodes?: true;
 };
 
@@ -54,14 +61,16 @@ export function installedServices(config: ClusterConfig): readonly InstalledServ
       evidence: [dropInsOf('mariadb')],
       units: ['mariadb.service'],
       packages: ['mariadb-server*', 'mariadb-client*', 'mariadb-backup', 'mariadb-plugin-*', 'galera-[34]'],
-      data: ['/var/lib/mysql', '/etc/mysql/debian.cnf', '/etc/mysql/mariadb.conf.d/*-hpcha*.cnf', galeraTlsDirectory],
+      data: ['/var/lib/mysql', '/etc/mysql/debian.cnf', '/etc/mysql/mariadb.conf.d/*-hpcha*.cnf'],
+      secrets: [galeraTlsDirectory],
     },
     {
       name: 'garb',
       evidence: [dropInsOf('garb')],
       units: ['garb.service'],
       packages: ['galera-arbitrator-*'],
-      data: ['/etc/default/garb', galeraTlsDirectory],
+      data: ['/etc/default/garb'],
+      secrets: [galeraTlsDirectory],
     },
     {
       name: 'redis',
@@ -69,6 +78,7 @@ export function installedServices(config: ClusterConfig): readonly InstalledServ
       units: ['redis-sentinel.service', 'redis-server.service', 'redis-server@6380.service'],
       packages: ['redis', 'valkey'].flatMap((name) => [`${name}-server`, `${name}-sentinel`, `${name}-tools`]),
       data: ['/var/lib/redis', '/etc/redis'],
+      secrets: [firstInstance.file, secondInstance.file, sentinelFile],
     },
     {
       name: 'glusterfs',
@@ -83,7 +93,7 @@ export function installedServices(config: ClusterConfig): readonly InstalledServ
 /** A login node has no unit of Slurm, so the evidence is slurm.conf. Slurm under `slurm.prefix` belongs to the site. */
 function slurmService(config: ClusterConfig): InstalledService {
   const {etc, prefix, spool} = slurmPaths(config);
-  const ownFiles = ['slurm.conf', 'slurmdbd.conf', 'cgroup.conf'].map((name) => `${etc}/${name}`);
+  const ownFiles = ['slurm.conf', 'cgroup.conf'].map((name) => `${etc}/${name}`);
   return {
     name: 'slurm',
     evidence: [`${etc}/slurm.conf`],
@@ -94,10 +104,14 @@ function slurmService(config: ClusterConfig): InstalledService {
         : []),
       'munge',
     ],
-    data: [...(prefix === null ? [etc] : ownFiles), spool, '/etc/munge/munge.key'],
+    data: [...(prefix === null ? [etc] : ownFiles), spool],
+    // An interrupted rotation leaves the next munge key beside the current one.
+    secrets: [`${etc}/slurmdbd.conf`, `${mungeKeyFile}*`],
     isAlsoOnNodes: true,
   };
 }
+
+const catchUpKeysDirectory = '/etc/hpcha/catch-up';
 
 /** Our own units, programs and settings, which `setup` can write again at any time. They are always removed. */
 export const ownFiles: readonly string[] = [
@@ -126,18 +140,16 @@ export const ownFiles: readonly string[] = [
   '/etc/sysctl.d/*-hpcha*.conf',
   '/etc/tmpfiles.d/hpcha*.conf',
   '/var/cache/hpcha*',
-  '/etc/hpcha/catch-up',
+  catchUpKeysDirectory,
   appliedRevisionFile,
   backlogFile,
   '/tmp/hpcha-jobs',
   '/var/tmp/hpcha-jobs',
 ];
 
-/**
- * Our own secrets and state, which are removed only with --purge. /etc/hpcha itself may hold the operator's
- * configuration file. /var/lib/hpcha comes last, because it records which services were ours.
- */
-export const ownData: readonly string[] = [
+/** Our own files that contain secrets. /etc/hpcha itself may hold the operator's configuration file. */
+export const ownSecrets: readonly string[] = [
+  catchUpKeysDirectory,
   '/etc/hpcha/archive',
   '/etc/hpcha/galera-recovery',
   revisionsDirectory,
@@ -147,6 +159,17 @@ export const ownData: readonly string[] = [
   '/etc/hpcha-gluster',
   '/etc/hpcha-job-mail',
   '/etc/hpcha-slurm',
+  `${lastWrittenDirectory}/slurmdbd.conf`,
+  `${adoptionDirectory}/before.*`,
+  userCheckStateDirectory,
+];
+
+/**
+ * Our own secrets and state, which are removed only with --purge. /var/lib/hpcha comes last, because it records which
+ * services were ours.
+ */
+export const ownData: readonly string[] = [
+  ...ownSecrets,
   '/var/lib/hpcha-aside',
   '/var/lib/hpcha-catch-up',
   '/var/lib/hpcha-etcd',

@@ -4,7 +4,6 @@
 import type {Finding} from '../../base/core/finding.ts';
 import type {EvidenceTable, PlanResult} from '../../base/core/plan.ts';
 import type {HostName} from '../../base/core/service.ts';
-import {shortName} from '../../base/core/short-name.ts';
 import {compressHostlist} from '../../base/core/slurm-hostlist.ts';
 import {t} from '../../base/text/phrases.ts';
 import {isBuiltByOthers} from '../../engine/cluster/ownership.ts';
@@ -20,6 +19,7 @@ import {runsAnyService} from '../runs-any-service.ts';
 import {planStop} from '../stop.ts';
 import {
   detachFromVolume,
+  isOtherHost,
   purgeData,
   recordServices,
   removeInstallation,
@@ -83,10 +83,8 @@ function blockers({snapshot, config, input}: Context, hosts: readonly HostName[]
   return hosts.flatMap((host): readonly Finding[] => {
     const survey = surveyOf(snapshot, host);
     if (survey === undefined) return [unreachableController(snapshot, host)];
-    const found = survey.hostname ?? host;
-    // A mistyped IP address must not lead to the deletion of another host's data.
-    if (shortName(found).toLowerCase() !== shortName(host).toLowerCase())
-      return [criticalFinding('UninstallOtherHost', {found}, host)];
+    if (isOtherHost(survey, host))
+      return [criticalFinding('UninstallOtherHost', {found: survey.hostname ?? host}, host)];
     const volumes = survey.glusterVolumes
       .map(({name}) => name)
       .filter((name) => name !== volume_name)

@@ -1,14 +1,17 @@
 // The stages of `uninstall`. plan.ts gives their order.
 
 import {type Argv, script} from '../../base/core/argv.ts';
+import type {SurveyFacts} from '../../base/core/facts/survey.ts';
 import type {ExecOperation} from '../../base/core/operation.ts';
 import {probeUser} from '../../base/core/probe-user.ts';
 import type {HostName} from '../../base/core/service.ts';
+import {shortName} from '../../base/core/short-name.ts';
 import type {Snapshot} from '../../base/core/snapshot.ts';
 import {mariadbDefaultsFile} from '../../base/core/written-files.ts';
 import {t} from '../../base/text/phrases.ts';
 import {controllerNamed} from '../../engine/config/hosts.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
+import {isWithin} from '../../engine/config/storage.ts';
 import {exitsZero, idempotentProgram, shellProgram, verifyCommand} from '../command-operations.ts';
 import {hostsFiles} from '../host/deploy-hosts-file.ts';
 import {arbitratorGroup} from '../mariadb/tls.ts';
@@ -17,12 +20,13 @@ import {leaveDirectoryStep} from '../people/directory.ts';
 import {type HostStep, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {surveyOf} from '../platform.ts';
 import {slurmControl} from '../slurm/control.ts';
+import {mungeUnit} from '../slurm/deploy-munge.ts';
 import {removePamAdoptStep} from '../slurm/deploy-pam-adopt.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {removeSoftwareStep} from '../software/deploy.ts';
 import {timeouts} from '../timeouts.ts';
 import {account as webAccount} from '../web/paths.ts';
-import {type InstalledService, installedServices, ownData, ownFiles} from './inventory.ts';
+import {type InstalledService, installedServices, ownData, ownFiles, ownSecrets} from './inventory.ts';
 
 export type Uninstallation = {
   readonly snapshot: Snapshot;
@@ -35,7 +39,15 @@ export type Uninstallation = {
 /** Deleting a large brick visits every file. */
 const deleteTimeoutMs = 6 * 3_600_000;
 
-function servicesOn(on: HostName, {config, formerHost}: Uninstallation): readonly InstalledService[] {
+/** A mistyped or reassigned IP address must not lead to the deletion of another host's files. */
+export function isOtherHost({hostname}: SurveyFacts, host: HostName): boolean {
+  return shortName(hostname ?? host).toLowerCase() !== shortName(host).toLowerCase();
+}
+
+function servicesOn(
+  on: HostName,
+  {config, formerHost}: Pick<Uninstallation, 'config' | 'formerHost'>,
+): readonly InstalledService[] {
   const mayHaveAnyService = on === formerHost || controllerNamed(config, on) !== undefined;
   return installedServices(config).filter(({isAlsoOnNodes}) => mayHaveAnyService || isAlsoOnNodes);
 }
@@ -180,24 +192,43 @@ export function purgeData(uninstallation: Uninstallation): PlanFragment {
 /** A wrong `brick_path` must not cost a directory of the site, so only a directory that Gluster has used is deleted. */
 function deleteBrickSteps(on: HostName, {snapshot, config}: Uninstallation): readonly HostStep[] {
   if (surveyOf(snapshot, on)?.brick !== 'volume') return [];
-  const path = config.storage.gluster.brick_path;
-  const operation = onlyIfOurs(serviceNamed(config, 'glusterfs'), idempotentProgram('uninstall/delete', 'apply', path));
-  return [{on, title: t('delete {paths}', {paths: path}), operation, timeoutMs: deleteTimeoutMs}];
+  return deleteSteps(on, serviceNamed(config, 'glusterfs'), [config.storage.gluster.brick_path]);
 }
 
 function purgeServiceSteps(on: HostName, service: InstalledService): readonly HostStep[] {
-  const {name, packages, data} = service;
+  const {name, packages, secrets = []} = service;
+  const data = [...service.data, ...secrets.filter((path) => !service.data.some((each) => isWithin(path, each)))];
   const purge = {
     on,
     title: t('purge the packages of {service}', {service: name}),
     operation: onlyIfOurs(service, idempotentProgram('uninstall/service', 'apply', 'purge', ...packages)),
     timeoutMs: timeouts.packages,
   };
-  const deleteData = {
-    on,
-    title: t('delete {paths}', {paths: data.join(', ')}),
-    operation: onlyIfOurs(service, idempotentProgram('uninstall/delete', 'apply', ...data)),
-    timeoutMs: deleteTimeoutMs,
-  };
-  return data.length === 0 ? [purge] : [purge, deleteData];
+  return [purge, ...deleteSteps(on, service, data)];
+}
+
+function deleteSteps(on: HostName, service: InstalledService, paths: readonly string[]): readonly HostStep[] {
+  if (paths.length === 0) return [];
+  const operation = onlyIfOurs(service, idempotentProgram('uninstall/delete', 'apply', ...paths));
+  return [{on, title: t('delete {paths}', {paths: paths.join(', ')}), operation, timeoutMs: deleteTimeoutMs}];
+}
+
+/** For a host that leaves the cluster, and whose other services are stopped. Its data stays. */
+export function deleteSecretsSteps(on: HostName, config: ClusterConfig): readonly HostStep[] {
+  // A running munged would go on issuing credentials with the key in its memory.
+  const stopMunge = idempotentProgram('uninstall/service', 'apply', 'disable', mungeUnit);
+  return [
+    {
+      on,
+      title: t('stop and disable {service}', {service: 'munge'}),
+      operation: onlyIfOurs(serviceNamed(config, 'slurm'), stopMunge),
+    },
+    ...servicesOn(on, {config, formerHost: undefined}).flatMap((each) => deleteSteps(on, each, each.secrets ?? [])),
+    {
+      on,
+      title: t('delete the secrets of hpcha-tui'),
+      operation: idempotentProgram('uninstall/delete', 'apply', ...ownSecrets),
+    },
+    leaveDirectoryStep(on),
+  ];
 }

@@ -67,8 +67,8 @@ export const maintenanceHelp: HelpTable = {
   'node remove': {
     summary: {en: 'remove hosts from the cluster', ko: '서버를 클러스터에서 제거'},
     description: {
-      en: "Remove hosts from every service and from the configuration file. Their disks keep their data and the cluster's passwords.",
-      ko: '서버를 모든 서비스와 설정 파일에서 제거합니다. 해당 서버의 디스크에는 데이터와 클러스터 비밀번호가 남습니다.',
+      en: "Remove hosts from every service and from the configuration file. The cluster's secrets are deleted from those that are reachable. Their data stays.",
+      ko: '서버를 모든 서비스와 설정 파일에서 제거합니다. 접속 가능한 서버에서는 클러스터의 비밀 값을 삭제합니다. 데이터는 남습니다.',
     },
     inputs: {hosts: {en: 'host name, or a range of compute nodes', ko: '호스트 이름 또는 계산 노드 범위'}},
     examples: ['node remove server4 --dry-run'],

@@ -14,6 +14,8 @@ export const actionsUninstallPhrases = definePhrases(() => ({
   'remove the installation': '설치 내용 제거',
   'delete the account {account}': '{account} 계정 삭제',
   'delete the secrets and the state of hpcha-tui': 'hpcha-tui의 비밀 값과 상태 삭제',
+  'delete the secrets of hpcha-tui': 'hpcha-tui의 비밀 값 삭제',
+  "delete the cluster's secrets on the removed hosts": '제거한 호스트에서 클러스터의 비밀 값 삭제',
   'delete the packages and the data': '패키지와 데이터 삭제',
   'purge the packages of {service}': '{service} 패키지 완전 삭제',
   'delete {paths}': '{paths} 삭제',
