@@ -170,13 +170,26 @@ describe('a portal password for a PAM user', () => {
     expect([own.code, given.code]).toEqual(['pam-password', 'pam-password']);
   });
 
-  it('is set by reset-web-password, and works while the directory is down', async () => {
-    const {auth, helper, browser, login} = await site();
+  const {hash} = makePasswords({memory: 64, passes: 1, parallelism: 1});
+  const once = 'given only once';
+
+  it('is not set by reset-web-password either, unless PAM is turned off', async () => {
+    const {auth, login} = await site();
     await login();
-    helper.isDown = true;
-    const {hash} = makePasswords({memory: 64, passes: 1, parallelism: 1});
-    await resetPassword({...auth, hash}, 'lee', new Secret('given only once'));
-    expect((await browser.login('lee', 'given only once')).body['user']).toMatchObject({mustChange: true, pam: false});
+    const reset = (settings) => resetPassword({...auth, hash, settings}, 'lee', new Secret(once));
+    expect(await reset({oidc: null, pam: {}})).toEqual({kind: 'outside', source: 'pam'});
+    expect((await auth.users.byName('lee'))?.passwordHash).toBeNull();
+    expect(await reset({oidc: null})).toMatchObject({kind: 'reset'});
+  });
+
+  it('that was set earlier opens nothing, and is deleted at the next sign-in through PAM', async () => {
+    const {auth, browser, login} = await site();
+    await login();
+    const id = (await auth.users.byName('lee'))?.id ?? '';
+    auth.setUser(id, {passwordHash: await hash(new Secret(once)), mustChange: true});
+    expect((await browser.ask('POST', '/refresh')).status).toBe(401);
+    expect((await browser.login('lee', once)).status).toBe(401);
+    expect((await browser.login('lee', password)).body['user']).toMatchObject({mustChange: false, pam: true});
     expect((await browser.ask('POST', '/refresh')).status).toBe(200);
   });
 });

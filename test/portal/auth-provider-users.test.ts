@@ -1,6 +1,8 @@
 // Which portal user, role and Unix account a person gets from the identity provider, and how long that lasts.
 
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
+import {Secret} from '../../src/base/core/secret.ts';
+import {resetPassword} from '../../src/portal/auth/reset-password.ts';
 import type {WebSettings} from '../../src/portal/settings.ts';
 import {newUser} from './support/memory-stores.ts';
 import {chiefsPassword, kimsPassword, makeTestAuth, type TestAuth} from './support/test-auth.ts';
@@ -91,6 +93,23 @@ describe('a person who left the groups', () => {
     const reset = await browser.ask('POST', `/users/${(await auth.users.byName('lee'))?.id}/password`);
     expect(reset).toMatchObject({status: 409, code: 'password-not-allowed'});
     expect((await auth.users.byName('lee'))?.passwordHash).toBeNull();
+  });
+
+  it('gets no password from reset-web-password', async () => {
+    await signIn();
+    const deps = {...auth, hash: async () => 'hash', settings: {oidc: {}}};
+    expect(await resetPassword(deps, 'lee', new Secret('once'))).toEqual({kind: 'outside', source: 'provider'});
+    expect((await auth.users.byName('lee'))?.passwordHash).toBeNull();
+  });
+
+  it('cannot use a password that was set earlier, which the next single sign-on deletes', async () => {
+    await signIn();
+    const id = (await auth.users.byName('lee'))?.id ?? '';
+    auth.setUser(id, {passwordHash: auth.users.all.get('7')?.passwordHash ?? null, mustChange: true});
+    expect((await auth.newBrowser().login('lee', kimsPassword)).status).toBe(401);
+    const {browser} = await signIn();
+    expect(await auth.users.byName('lee')).toMatchObject({passwordHash: null, mustChange: false});
+    expect((await browser.ask('POST', '/refresh')).status).toBe(200);
   });
 
   it('can be given a password once no provider is configured', async () => {

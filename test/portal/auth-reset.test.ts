@@ -11,7 +11,7 @@ const once = 'abcde-fghij-kmnop-qrstu';
 
 function reset({users, sessions, attempts, secondFactors}: TestAuth, name: string) {
   return resetPassword(
-    {users, sessions, attempts, secondFactors, hash: (one) => passwords.hash(one)},
+    {users, sessions, attempts, secondFactors, settings: {oidc: null}, hash: (one) => passwords.hash(one)},
     name,
     new Secret(once),
   );

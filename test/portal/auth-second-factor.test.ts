@@ -262,7 +262,7 @@ describe('a lost second factor', () => {
     auth.setUser('1', {mustChange: true});
     await enrolled(auth, chief);
     const {hash} = makePasswords({memory: 64, passes: 1, parallelism: 1});
-    await resetPassword({...auth, hash}, 'chief', new Secret('given only once'));
+    await resetPassword({...auth, hash, settings: {oidc: null}}, 'chief', new Secret('given only once'));
     const {browser} = await enrolled(auth, {name: 'chief', password: 'given only once'});
     const changed = await browser.ask('POST', '/password', {current: 'given only once', next: 'a new long password'});
     expect(changed.body).toMatchObject({user: {role: 'admin', mustChange: false}});

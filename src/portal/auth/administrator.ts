@@ -23,7 +23,7 @@ export async function administratorExists(settingsFile: string, io: Administrato
     const there = await galera.transaction(async (sql) => {
       const [tables] = await sql.query<RowDataPacket[]>("SHOW TABLES LIKE 'users'");
       if (tables.length === 0) return false;
-      const [rows] = await sql.query<RowDataPacket[]>(anyAdminQuery);
+      const [rows] = await sql.query<RowDataPacket[]>(anyAdminQuery('any'));
       return Number(rows[0]?.['there'] ?? 0) === 1;
     });
     io.stdout(there ? 'an administrator exists\n' : 'no administrator exists\n');
@@ -39,7 +39,7 @@ export async function makeAdministrator(settingsFile: string, io: AdministratorI
   const password = await passwordFromStdin();
   return withDatabase(settingsFile, io, async (galera) => {
     await ensureSchema(galera);
-    const made = await makeFirstAdmin(galera, firstAdministratorName, password);
+    const made = await makeFirstAdmin(galera, firstAdministratorName, password, 'any');
     io.stdout(made ? `created the administrator ${firstAdministratorName}\n` : 'an administrator already exists\n');
     return 0;
   });
@@ -85,21 +85,21 @@ async function performTask(galera: GaleraPool, task: AuthTask, io: TaskIo): Prom
       return (await ensureSchema(galera)) ? 'changed' : 'unchanged';
     case 'any-admin':
       await ensureSchema(galera);
-      return (await anyAdmin(galera)) ? 'yes' : 'no';
+      return (await anyAdmin(galera, 'any')) ? 'yes' : 'no';
     case 'first-admin': {
       await ensureSchema(galera);
-      if (await anyAdmin(galera)) return 'unchanged';
+      if (await anyAdmin(galera, 'local')) return 'unchanged';
       const name = userNameSchema.parse(task.name);
       const password = new Secret((await io.readStdin()).split(/\r?\n/)[0] ?? '');
       checkNewPassword(password, {name});
-      return (await makeFirstAdmin(galera, name, password)) ? 'changed' : 'unchanged';
+      return (await makeFirstAdmin(galera, name, password, 'local')) ? 'changed' : 'unchanged';
     }
   }
 }
 
 /**
- * Run by `reset-web-password`. Resolves to 0 when the password is set, and to 1 if the user is unknown or disabled. The
- * password is never printed.
+ * Run by `reset-web-password`. Resolves to 0 when the password is set, and to 1 if the user is unknown, disabled or
+ * not a local one. The password is never printed.
  */
 export async function resetFromStdin(settingsFile: string, name: string, io: AdministratorIo): Promise<number> {
   const password = await passwordFromStdin();
@@ -111,7 +111,7 @@ export async function resetFromStdin(settingsFile: string, name: string, io: Adm
     return await withDatabase(settingsFile, io, async (galera) => {
       const sessions = redisSessionStore(redis.open);
       const stores = {users: sqlUserStore(galera), secondFactors: sqlSecondFactors(galera)};
-      const deps = {...stores, sessions, attempts: redisAttempts(redis.open), hash: hashPassword};
+      const deps = {...stores, settings, sessions, attempts: redisAttempts(redis.open), hash: hashPassword};
       return printReset(await resetPassword(deps, name, password), name, settings, io);
     });
   } finally {
@@ -136,6 +136,12 @@ function printReset(reset: Reset, name: string, {cluster}: WebSettings, io: Admi
       return 1;
     case 'disabled':
       io.stdout(`${name} is disabled: an administrator must enable this user first\n`);
+      return 1;
+    case 'outside':
+      io.stdout(
+        `${name} signs in through ${reset.source === 'pam' ? 'PAM' : 'single sign-on'}, so reset the password there. ` +
+          `If no administrator can sign in, create a local one with serve auth --first-admin (docs/operate/secrets.md)\n`,
+      );
       return 1;
     case 'reset':
       io.stdout(`${name} now has a one-time password\n`);

@@ -10,7 +10,7 @@ import {inRedis} from './browser-session.ts';
 import {pamRole} from './pam/pam-role.ts';
 import {pamUser} from './pam/pam-user.ts';
 import {checkCode} from './second-factor/check-code.ts';
-import {isPamUser, type User} from './user.ts';
+import {outsideSourceOf, type User} from './user.ts';
 
 type Credentials = {
   readonly name: string;
@@ -74,10 +74,12 @@ async function passwordOwner(deps: AuthDeps, given: Credentials): Promise<User> 
   const startedAt = performance.now();
   const known = await deps.users.byName(given.name);
   const isPamEnabled = context.settings.pam !== undefined;
-  const usesPam = isPamEnabled && (known === undefined || (isPamUser(known) && !known.disabled));
+  const source = known === undefined ? undefined : outsideSourceOf(known, context.settings);
+  const usesPam = isPamEnabled && (known === undefined || (source === 'pam' && !known.disabled));
   const decision = usesPam ? await pamRole(deps, given) : undefined;
   if (decision !== undefined && 'role' in decision) return pamUser(deps, given.name, decision.role, known);
-  if (!usesPam && (await matchesHash(deps, known, given.password)) && known !== undefined) return known;
+  const local = source === undefined ? known : undefined;
+  if (!usesPam && (await matchesHash(deps, local, given.password)) && local !== undefined) return local;
   // The name field may contain a password typed by mistake, so only names that exist are logged.
   context.log('warning', 'sign-in-failed', {user: known?.name ?? null, from: given.address, pam: decision?.why});
   if (isPamEnabled) await sleep(startedAt + deps.pam.minRefusalMs - performance.now());

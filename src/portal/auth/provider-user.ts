@@ -20,7 +20,7 @@ const maxSubjectLength = 255;
  * and everyone else is refused. Rejects with IdentityRefused.
  */
 export async function userOf(deps: AuthDeps, identity: Identity): Promise<User> {
-  const linked = await linkedUser(deps, identity);
+  const linked = await withoutPassword(deps, await linkedUser(deps, identity));
   if (linked?.disabled) throw new IdentityRefused('no-user', identity, 'the portal user is disabled');
   const groupRoles = deps.context.settings.groups?.roles ?? {};
   if (Object.keys(groupRoles).length === 0) return linked ?? linkUser(deps, identity, undefined);
@@ -41,6 +41,14 @@ export async function userOf(deps: AuthDeps, identity: Identity): Promise<User> 
   if (changed !== 'last-admin') return changed;
   await revokeAccess(deps, user);
   throw new IdentityRefused('last-admin', identity, `the last administrator cannot get the role ${role}`);
+}
+
+/** Deletes a password that the user got from an earlier version, or while the outside sign-in was turned off. */
+export async function withoutPassword(deps: AuthDeps, user: User | undefined): Promise<User | undefined> {
+  if (user === undefined || user.passwordHash === null) return user;
+  const epoch = await deps.users.setPassword(user.id, null, false);
+  await inRedis(() => deps.sessions.raiseEpoch(user.id, epoch));
+  return {...user, passwordHash: null, mustChange: false, epoch};
 }
 
 function storedSubject({issuer, subject, name}: Identity): string {

@@ -11,15 +11,7 @@ import {inRedis} from './browser-session.ts';
 import {makeOneTimePassword} from './passwords.ts';
 import {maxFailures} from './second-factor/factor.ts';
 import {setupCodeOf} from './second-factor/setup-code.ts';
-import {
-  hasProvider,
-  isPamUser,
-  newUserSchema,
-  shownUser,
-  shownUserSchema,
-  type User,
-  userChangeSchema,
-} from './user.ts';
+import {newUserSchema, outsideSourceOf, shownUser, shownUserSchema, type User, userChangeSchema} from './user.ts';
 import {recordChange, type UserEvent} from './user-history.ts';
 
 const idSchema = z.object({id: z.string().regex(/^[1-9]\d{0,18}$/)});
@@ -124,10 +116,8 @@ function addSignInRoutes(app: WebApp, deps: AuthDeps): void {
   app.post('/users/:id/password', {onRequest, schema: {params, response: {200: createdSchema}}}, async (request) => {
     const before = await existing(deps, request.params.id);
     const {id} = before;
-    const {oidc, saml, pam} = deps.context.settings;
-    // A password would keep working after the provider has withdrawn the person's access.
-    if (hasProvider(before) && (oidc !== null || saml !== undefined)) throw new WebRefusal('password-not-allowed');
-    if (isPamUser(before) && pam !== undefined) throw new WebRefusal('pam-password');
+    const source = outsideSourceOf(before, deps.context.settings);
+    if (source !== undefined) throw new WebRefusal(source === 'pam' ? 'pam-password' : 'password-not-allowed');
     const password = makeOneTimePassword();
     const epoch = await deps.users.setPassword(id, await deps.passwords.hash(password), true);
     const user = await existing(deps, id);

@@ -5,6 +5,7 @@ import {type Role, roles} from '../../base/core/web/accounts.ts';
 import {expects} from '../../base/text/web/field-rules.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {unixNameSchema} from '../session/verify-token.ts';
+import type {WebSettings} from '../settings.ts';
 
 /**
  * Names are lower case, so `Kim` and `kim` are the same user. Dots, dashes and @ are allowed for directory names and
@@ -40,7 +41,7 @@ export function pamSubject(name: string): string {
   return `pam:${name}`;
 }
 
-/** A password from `reset-web-password` makes the user a local one, who can sign in while the directory is down. */
+/** While PAM is turned off, such a user can be given a password, and then counts as a local one. */
 export function isPamUser({name, oidcSubject, passwordHash}: User): boolean {
   return oidcSubject === pamSubject(name) && passwordHash === null;
 }
@@ -48,6 +49,18 @@ export function isPamUser({name, oidcSubject, passwordHash}: User): boolean {
 /** Whether the user has signed in through the identity provider. */
 export function hasProvider({name, oidcSubject}: User): boolean {
   return oidcSubject !== null && oidcSubject !== pamSubject(name);
+}
+
+export type OutsideSource = 'pam' | 'provider';
+export type SignInSettings = Pick<WebSettings, 'oidc' | 'saml' | 'pam'>;
+
+/**
+ * The configured source that decides whether this user may sign in, if there is one. Such a user must have no password,
+ * because it would keep working after the source has withdrawn the person's access.
+ */
+export function outsideSourceOf(user: User, {oidc, saml, pam}: SignInSettings): OutsideSource | undefined {
+  if (hasProvider(user)) return oidc !== null || saml !== undefined ? 'provider' : undefined;
+  return user.oidcSubject !== null && pam !== undefined ? 'pam' : undefined;
 }
 
 /** A user as the API returns it, without the password hash, the epoch and the provider's subject. */

@@ -38,8 +38,8 @@ export const portalActions = defineActions({
   'reset-web-password': {
     title: {en: 'reset a portal password', ko: '포털 비밀번호 재발급'},
     explain: {
-      en: 'Issue a one-time password for a portal user, remove the second factor and sign the user out everywhere. The password is shown once and is not stored.',
-      ko: '포털 사용자에게 일회용 비밀번호를 발급하고, 2단계 인증을 해제하고, 모든 세션을 종료합니다. 비밀번호는 한 번만 표시되며 저장되지 않습니다.',
+      en: 'Issue a one-time password for a local portal user, remove the second factor and sign the user out everywhere. The password is shown once and is not stored.',
+      ko: '로컬 포털 사용자에게 일회용 비밀번호를 발급하고, 2단계 인증을 해제하고, 모든 세션을 종료합니다. 비밀번호는 한 번만 표시되며 저장되지 않습니다.',
     },
     danger: 'disruptive',
     services: ['web'],

@@ -24,8 +24,8 @@ export const internalHelp: HelpTable = {
         ko: 'auth: auth_db에 없는 테이블을 만들고 종료',
       },
       '--first-admin': {
-        en: 'auth: create this administrator, with the password from stdin, unless one exists',
-        ko: 'auth: 관리자가 없으면 생성(비밀번호는 stdin)',
+        en: 'auth: create this administrator, with the password from stdin, unless a local one exists',
+        ko: 'auth: 로컬 관리자가 없으면 생성(비밀번호는 stdin)',
       },
       '--any-admin': {en: 'auth: print whether an administrator exists', ko: 'auth: 관리자가 있는지 출력'},
     },

@@ -3,13 +3,14 @@
 import type {Role} from '../../../base/core/web/accounts.ts';
 import {WebRefusal} from '../../app/web-refusal.ts';
 import type {AuthDeps} from '../auth-deps.ts';
-import {changeRole, succeeds} from '../provider-user.ts';
+import {changeRole, succeeds, withoutPassword} from '../provider-user.ts';
 import {isPamUser, pamSubject, type User} from '../user.ts';
 import {recordChange} from '../user-history.ts';
 
 /** `known` is the PAM user of that name, if there is one. */
 export async function pamUser(deps: AuthDeps, name: string, role: Role, known: User | undefined): Promise<User> {
-  const changed = await changeRole(deps, known ?? (await addUser(deps, name, role)), role);
+  const user = (await withoutPassword(deps, known)) ?? (await addUser(deps, name, role));
+  const changed = await changeRole(deps, user, role);
   // The stored role would grant more than the groups do.
   if (changed === 'last-admin') throw new WebRefusal('last-admin');
   return changed;
