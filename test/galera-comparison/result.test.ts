@@ -44,6 +44,26 @@ it('reports different and undecided tables', () => {
   ]);
 });
 
+it('reports the newest copy of the result while the first controller is down', () => {
+  const copy = seen({...running(), comparison: parseComparison(sample)});
+  const older = seen({...running(), comparison: {...JSON.parse(sample), at: '2001-01-01T00:00:00Z', different: []}});
+  const codes = (readings) => comparisonFindings(context(readings)).map(({code}) => code);
+  expect(codes({server1: lost('off'), server2: older, server3: copy})).toContain('GaleraDataDiffers');
+  expect(codes({server1: seen(running()), server2: copy})).toEqual([]);
+  expect(codesOf(resolve('server2', {server1: lost('off'), server2: copy}))).toEqual(['GaleraMustBeSynced@server1']);
+});
+
+it.each([
+  ['server1', {}, false],
+  ['server2', {}, true],
+  ['server2', {compare_at: false}, true],
+  ['server2', {auto_recovery: false}, false],
+])('sets the timer that copies the result on %s with %o to %s', (host, settings, enabled) => {
+  expect(comparisonSteps('stage', host, withDatabase(settings)).map(({operation}) => operation)).toContainEqual(
+    expect.objectContaining({unit: 'hpcha-galera-compare-copy.timer', enabled}),
+  );
+});
+
 it.each([
   [2, {}, {}, false],
   [3, {}, {}, true],

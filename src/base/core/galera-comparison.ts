@@ -8,6 +8,8 @@ export const comparisonFile = '/var/lib/hpcha/galera-comparison.json';
 export const comparisonUnit = 'hpcha-galera-compare';
 export const comparisonTimerFile = `/etc/systemd/system/${comparisonUnit}.timer`;
 export const comparisonCommand = [executablePath, 'helper', 'compare-galera'] as const;
+export const copyUnit = `${comparisonUnit}-copy`;
+export const copyCommand = [executablePath, 'helper', 'copy-galera-comparison'] as const;
 export const defaultCompareAt = '04:30';
 
 /** Exit codes of `helper compare-galera`, besides 0 for equal data. */

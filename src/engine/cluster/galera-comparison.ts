@@ -18,9 +18,16 @@ export function comparingHost(config: ClusterConfig): HostName | undefined {
   return config.database.auto_recovery && servers.length > 1 ? servers[0]?.hostname : undefined;
 }
 
+/** The other servers' copies are a little older, so they count only while the comparing host cannot be read. */
 export function lastComparison({snapshot, config}: Observed): GaleraFacts['comparison'] {
   const host = comparingHost(config);
-  return host === undefined ? undefined : readingValue(readingOf(snapshot, 'mariadb', host))?.comparison;
+  if (host === undefined) return undefined;
+  const original = readingValue(readingOf(snapshot, 'mariadb', host));
+  if (original !== undefined) return original.comparison;
+  return controllersWith(config, 'mariadb')
+    .map(({hostname}) => readingValue(readingOf(snapshot, 'mariadb', hostname))?.comparison)
+    .filter((copy) => typeof copy === 'object')
+    .toSorted((a, b) => Date.parse(b.at) - Date.parse(a.at))[0];
 }
 
 /** The servers that keep a comparison from running now. */

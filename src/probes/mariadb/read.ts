@@ -44,10 +44,11 @@ export const galeraProbe: PerHostProbeDefinition<'mariadb'> = {
   watchedMs: 10_000,
   timeoutMs: 7_000,
   read: async (reader, {config}, signal) => {
-    const comparison =
-      reader.host === comparingHost(config)
-        ? [catalogue.galeraComparisonCommand(), catalogue.galeraComparisonTimerCommand()]
-        : [];
+    const comparedOn = comparingHost(config);
+    const comparison = [
+      ...(comparedOn === undefined ? [] : [catalogue.galeraComparisonCommand()]),
+      ...(comparedOn === reader.host ? [catalogue.galeraComparisonTimerCommand()] : []),
+    ];
     const [results, sql] = await Promise.all([
       reader.readAll([...catalogue.galeraCommands(), ...comparison], signal),
       queryStatus(reader, signal),

@@ -20,6 +20,8 @@ export const helperProcesses: Readonly<Record<string, (args: readonly string[]) 
   backup: async (args) => (await import('../../controller/backup/run-backup-helper.ts')).runBackupHelper(args),
   'compare-galera': async () =>
     (await import('../../controller/galera-comparison/run-comparison.ts')).runGaleraComparison(),
+  'copy-galera-comparison': async () =>
+    (await import('../../controller/galera-comparison/copy-result.ts')).runCopyComparison(),
   'job-mail': async () => (await import('../../portal/alerts/job-mail/run-job-mail.ts')).runJobMail(),
   'hold-brick': async () => (await import('../../controller/bricks/run-brick-helpers.ts')).runHoldBrick(),
   'settle-bricks': async () => (await import('../../controller/bricks/run-brick-helpers.ts')).runSettleBricks(),

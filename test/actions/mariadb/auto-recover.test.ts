@@ -234,6 +234,7 @@ describe('phase 2', () => {
     expect(unitsOn('server3', configOf(3, {}, [{}, {}, {mariadb: false}]))).toEqual([
       'hpcha-galera-peer.socket started',
       'hpcha-galera-recovery.service stopped',
+      'hpcha-galera-compare-copy.timer stopped',
       'hpcha-galera-compare.timer stopped',
     ]);
   });
@@ -242,6 +243,7 @@ describe('phase 2', () => {
     expect(unitsOn('server1', turnedOff)).toEqual([
       'hpcha-galera-recovery.service stopped',
       'hpcha-galera-peer.socket stopped',
+      'hpcha-galera-compare-copy.timer stopped',
       'hpcha-galera-compare.timer stopped',
     ]);
   });
