@@ -2,6 +2,7 @@
 
 import fc from 'fast-check';
 import {expect, it} from 'vitest';
+import {slurmAccess} from '../../src/actions/people/slurm-access.ts';
 import {revokeAssociationSteps, revokedAssociationNotes} from '../../src/actions/slurm/revoked-associations.ts';
 import {programText} from '../../src/assets.ts';
 import {associationRecordPath, recordedAssociations} from '../../src/base/core/slurm-associations.ts';
@@ -25,6 +26,30 @@ it('leaves only the account that setup added and the file no longer gives', () =
   expect(revokedAssociationNotes(snapshot, config)).toMatchObject([
     {code: 'UsersLeaveSlurmAccount', params: {account: 'biology', users: 'kim'}},
   ]);
+});
+
+it('is recorded on every controller, so that any of them can remove the user later', () => {
+  const config = configOf(3, {users: [{name: 'kim', account: 'physics'}]});
+  const steps = slurmAccess(surveyed(config), config).steps.filter(({stage}) => stage === 'slurm-records');
+  expect(steps.map(({on}) => on)).toEqual(['server1', 'server2', 'server3']);
+
+  const [, , program, , , directory, ...names] = steps[0].operation.argv;
+  const host = scratchHost({}, {'/records/user.lee.account=biology': 'settings'});
+  const run = (mode: string) => host.run(program, mode, 'records', ...names, 'user.lee.account=biology').status;
+  expect([run('check'), run('record'), run('check')]).toEqual([1, 0, 0]);
+  expect(recordedAssociations(names.map((name) => `${directory}/${name}`))).toEqual([
+    {user: 'kim', account: 'physics'},
+  ]);
+  expect([host.read(`records/${names[0]}`), host.read('records/user.lee.account=biology')]).toEqual(['', 'settings']);
+});
+
+it('is removed by one controller, after which the others delete their records one at a time', () => {
+  const config = configOf(3);
+  const slurmAssociations = [{user: 'kim', account: 'biology'}];
+  const snapshot = surveyed(config, {}, {server2: {slurmAssociations}, server3: {slurmAssociations}});
+  const {stages, steps} = slurmAccess(snapshot, config);
+  expect(steps.map(({stage, on}) => `${stage} ${on}`)).toEqual(['slurm-revoke server2', 'slurm-records server3']);
+  expect(stages.at(-1)?.mode).toBe('rolling');
 });
 
 it('finds any user and account in the names of the records', () => {

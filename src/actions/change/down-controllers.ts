@@ -65,7 +65,7 @@ function standIn(model: SurveyFacts, controller: ControllerConfig): SurveyFacts 
 }
 
 /** Their steps act on the accounts, processes and records of their own host, even if only one host needs them. */
-const hostStages: readonly string[] = ['prepare', 'slurm-revoke'];
+const hostStages: readonly string[] = ['prepare', 'slurm-revoke', 'slurm-records'];
 
 /**
  * A command that only one controller runs, such as `sacctmgr add user`, acts on the whole cluster. It moves away from a

@@ -12,7 +12,7 @@ import {hostnames} from '../hostnames.ts';
 import {type HostStep, inSequence, type PlanFragment, stageFragment, unassignedStage} from '../plan-fragment.ts';
 import {plannedSlurmNodes} from '../platform.ts';
 import {slurmPaths} from '../slurm/paths.ts';
-import {revokeAssociationSteps} from '../slurm/revoked-associations.ts';
+import {associationRecordSteps, revokeAssociationSteps} from '../slurm/revoked-associations.ts';
 import {killProcessSteps} from './access.ts';
 
 const fallbackAccount = 'hpcha-default';
@@ -20,6 +20,7 @@ const savedScrontabs = '/var/lib/hpcha/scrontab';
 
 export function slurmAccess(snapshot: Snapshot, config: ClusterConfig): PlanFragment {
   const inactive = inactiveNames(config);
+  const records = associationRecordSteps(unassignedStage, snapshot, config);
   return inSequence(
     stageFragment('slurm-cancel', t('Slurm: cancel the jobs of disabled users'), cancelSteps(config, inactive)),
     stageFragment('slurm-revoke', t('Slurm: withdraw access'), [
@@ -28,6 +29,7 @@ export function slurmAccess(snapshot: Snapshot, config: ClusterConfig): PlanFrag
       ...revokeAssociationSteps(unassignedStage, snapshot, config),
     ]),
     stageFragment('slurm-users', t('Slurm: users without an account'), accountingUserSteps(config)),
+    stageFragment('slurm-records', t('record the users of the Slurm accounts'), records, {mode: 'rolling'}),
   );
 }
 

@@ -4,7 +4,10 @@ import {lastWrittenDirectory} from './written-files.ts';
 
 export type Association = {readonly user: string; readonly account: string};
 
-/** programs/slurm/converge-entity.sh keeps one file here for each QOS, account and association. */
+/**
+ * programs/slurm/converge-entity.sh keeps one file here for each QOS, account and association. The other controllers have
+ * an empty file for each association.
+ */
 export const sacctmgrRecordDirectory = `${lastWrittenDirectory}/sacctmgr`;
 
 const prefix = `${sacctmgrRecordDirectory}/user.`;

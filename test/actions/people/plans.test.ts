@@ -60,7 +60,8 @@ describe.each(['disabled', 'removed'])('a %s person', (state) => {
 
   it('loses the jobs first, then the processes on the nodes and the associations', () => {
     const snapshot = surveyed(config, {}, {server1: {slurmAssociations: [{user: 'kim', account: 'biology'}]}});
-    expect(slurmAccess(snapshot, config).steps.map(({operation}) => operation.argv[3])).toEqual(
+    const steps = slurmAccess(snapshot, config).steps.filter(({stage}) => stage !== 'slurm-records');
+    expect(steps.map(({operation}) => operation.argv[3])).toEqual(
       ['people-cancel-jobs', 'people-kill-processes', 'slurm-revoke-association', 'people-slurm-users'].map(
         (name) => `hpcha-${name}`,
       ),

@@ -20,6 +20,8 @@ export const peoplePhrases = definePhrases(() => ({
   'connect to the directory with SSSD': 'SSSD로 디렉터리 서비스에 연결',
   'disconnect from the directory': '디렉터리 서비스 연결 해제',
   'Slurm: cancel the jobs of disabled users': 'Slurm: 비활성 사용자의 작업 취소',
+  'record the users of the Slurm accounts': 'Slurm 계정의 사용자 기록',
+  'delete the record of {user} in {name}': '{name}에서 {user}의 기록 삭제',
   'Slurm: withdraw access': 'Slurm: 접근 권한 회수',
   'Slurm: users without an account': 'Slurm: 어카운트가 없는 사용자',
   'cancel the jobs and scrontab entries of disabled users': '비활성 사용자의 작업과 scrontab 항목 취소',
