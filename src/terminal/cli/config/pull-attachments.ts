@@ -2,6 +2,7 @@
 
 import {mkdir, readFile, realpath, stat, utimes} from 'node:fs/promises';
 import {dirname, relative, sep} from 'node:path';
+import {unlessMissing} from '../../../base/core/system-code.ts';
 import {writeDurably} from '../../../base/system/write-durably.ts';
 import {type Attachment, attachedPaths, readAttachments} from '../../../engine/config/revisions/attachments.ts';
 import type {ClusterConfig} from '../../../engine/config/schema.ts';
@@ -46,6 +47,7 @@ async function isInside(directory: string, path: string): Promise<boolean> {
     !relative(parent, inner)
       .split(sep)
       .some((part) => part.startsWith('.'));
-  const existing = async (each: string): Promise<string> => realpath(each).catch(() => existing(dirname(each)));
+  const existing = async (each: string): Promise<string> =>
+    (await unlessMissing(realpath(each))) ?? existing(dirname(each));
   return isVisibleBelow(directory, path) && isVisibleBelow(await realpath(directory), await existing(path));
 }
