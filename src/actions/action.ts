@@ -60,7 +60,7 @@ export type Planner<Input = ActionInput> = {
   needsStalledDatabases?(input: Input): boolean;
   /** The hosts whose power state the plan needs, given the readings of its probes. */
   needsPowerOf?(context: Omit<ActionContext<Input>, 'overrides'>): readonly HostName[];
-  /** The commands whose distinct lines the plan needs counted as `power.jobs`, given the power states. */
+  /** The commands whose distinct lines the plan needs counted as `jobCount`, given the power states. */
   needsJobCount?(context: Omit<ActionContext<Input>, 'overrides'>): readonly JobQuery[];
   /** Throws an HpchaError with the code `usage` for invalid input. */
   plan(context: ActionContext<Input>): PlanResult;

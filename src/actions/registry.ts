@@ -56,6 +56,7 @@ import {planTest, testNeeds} from './test.ts';
 import {planUndo, undoNeeds} from './undo.ts';
 import {planUninstall} from './uninstall/plan.ts';
 import {planUpgrade} from './upgrade/plan.ts';
+import {blockingJobQueries} from './upgrade/release-refusals.ts';
 import {planSilence, planTestAlerts} from './web/alerts.ts';
 import {planResetPassword, resetNeeds} from './web/reset-web-password.ts';
 
@@ -110,7 +111,13 @@ const planners: {readonly [Id in keyof Actions]: Planner<InputOf<Id>>} = {
     ...setupReadings,
     ...stopsDatabases,
   },
-  upgrade: {needs: [...setupNeeds, 'slurmCluster'], plan: planUpgrade, ...setupReadings, ...stopsDatabases},
+  upgrade: {
+    needs: [...setupNeeds, 'slurmCluster'],
+    needsJobCount: blockingJobQueries,
+    plan: planUpgrade,
+    ...setupReadings,
+    ...stopsDatabases,
+  },
   rotate: {needs: rotateNeeds, plan: planRotateOnAllHosts, needsDeployed: true},
   power: powerPlanner,
   exec: {needs: [], plan: planExec},

@@ -85,9 +85,24 @@ describe('upgrade', () => {
 
   it('refuses before anything changes', () => {
     expect(codes('upgrade', {to: '13'}, servingCluster())).toEqual(['UpgradeSlurmTooFar']);
-    expect(codes('upgrade', {to: '13', emptyQueue: true}, servingCluster({}, {pending: 2}))).toEqual(['UpgradeJobs']);
     expect(codes('upgrade', {to: 'forky'}, servingCluster())).toEqual(['UpgradeSkipsRelease']);
     expect(codes('upgrade', {to: '12'}, servingCluster())).toEqual(['UpgradeThere']);
+  });
+
+  it.each([
+    [{count: 1}, ['UpgradeJobs']],
+    [{why: 'timed out'}, ['UpgradeJobsUnknown']],
+  ])('refuses when it is planned if the jobs of users are %j', (jobCount, expected) => {
+    expect(codes('upgrade', {to: '13', emptyQueue: true}, {...servingCluster(), jobCount})).toEqual(expected);
+  });
+
+  it('counts the jobs that would be lost, without the job of the user checks', () => {
+    const queries = (input: ActionInput) =>
+      plannerOf('upgrade').needsJobCount({snapshot: servingCluster(), config: configWith(3), input});
+    const [, , program, , ...args] = queries({to: '13'})[0].argv;
+    const host = scratchHost({squeue: "printf '%s\\n' '7|       train' '8| hpcha-probe'"});
+    expect([host.run(program, ...args).stdout, queries({})]).toEqual(['7\n', []]);
+    expect(scratchHost({squeue: 'exit 1'}).run(program, ...args).status).toBe(1);
   });
 
   it('installs a release on one controller at a time, and on a compute node last', () => {

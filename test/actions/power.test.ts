@@ -20,9 +20,9 @@ const states = {
 };
 const controllers = ['server1', 'server2', 'server3'];
 
-function ask(input: object, hosts = {}, {overrides = [], base = healthy(), ...more} = {}) {
+function ask(input: object, hosts = {}, {overrides = [], base = healthy(), jobs = {count: 0}, ...more} = {}) {
   const all = [...controllers, 'node001'].map((host) => [host, states[hosts[host] ?? 'up']]);
-  const snapshot = {...base, power: {hosts: Object.fromEntries(all), jobs: {count: 0}, ...more}};
+  const snapshot = {...base, jobCount: jobs, power: {hosts: Object.fromEntries(all), ...more}};
   return plannerOf('power').plan({config, snapshot, input, overrides});
 }
 

@@ -198,6 +198,10 @@ export const lifecycleRecords = defineFindings({
       '끝날 때까지 기다리십시오. hpcha-tui slurm-reservation으로 새 작업의 시작을 막을 수 있습니다.',
     ],
   }),
+  UpgradeJobsUnknown: refusal({
+    en: ['The jobs that the upgrade would lose could not be listed: {why}', 'Check that squeue works, and try again.'],
+    ko: ['업그레이드로 유실될 작업을 조회하지 못했습니다: {why}', 'squeue가 동작하는지 확인한 뒤 다시 실행하십시오.'],
+  }),
   UpgradeSlurmTooFar: refusal({
     en: [
       'Slurm {wanted} cannot read the job queue or the accounting database of {now}.',

@@ -47,7 +47,7 @@ export function jobQueries(context: Context): readonly JobQuery[] {
 export function jobBlockers(context: Context): readonly Finding[] {
   const {snapshot, config} = context;
   const nodes = compressHostlist(nodesToEmpty(context));
-  const jobs = snapshot.power?.jobs ?? {why: t('it was not queried')};
+  const jobs = snapshot.jobCount ?? {why: t('it was not queried')};
   const base = {level: 'critical', where: 'cluster', service: 'slurm', overridable: true} as const;
   if (nodes === '' || ('count' in jobs && jobs.count === 0)) return [];
   if ('why' in jobs) return [{...base, code: 'PowerJobsUnknown', params: {nodes, why: jobs.why}}];

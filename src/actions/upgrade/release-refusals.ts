@@ -2,17 +2,29 @@
 
 import {findDistribution} from '../../base/core/distribution.ts';
 import type {Finding} from '../../base/core/finding.ts';
-import {readingValue} from '../../base/core/reading.ts';
 import {hasSchedmdSlurm} from '../../base/core/software.ts';
 import {slurmSeries, slurmSuccessors} from '../../base/core/upgrade-compatibility.ts';
+import {t} from '../../base/text/phrases.ts';
 import {controllersWith} from '../../engine/config/hosts.ts';
+import type {JobQuery} from '../action.ts';
+import {shellProgram} from '../command-operations.ts';
 import {criticalFinding} from '../common-findings.ts';
 import {syncedControllers} from '../mariadb/backup-steps.ts';
 import {surveyOf} from '../platform.ts';
 import {allPhases, planSetup} from '../setup.ts';
 import {removedSettings} from '../slurm/deploy-site.ts';
+import {slurmPaths} from '../slurm/paths.ts';
+import type {UpgradeContext} from './input.ts';
 import type {ReleaseContext} from './release-context.ts';
-import {blockingJobStates, currentVersions} from './release-context.ts';
+import {blockingJobStates, currentVersions, slurmAdminHost} from './release-context.ts';
+
+/** The counts of the Slurm probe will not do: they are up to 30 s old, and include the job of the user checks. */
+export function blockingJobQueries({snapshot, config, input}: Omit<UpgradeContext, 'overrides'>): readonly JobQuery[] {
+  const on = slurmAdminHost(config);
+  if (input.to === undefined || on === undefined || snapshot.shared.slurmCluster.kind !== 'seen') return [];
+  const states = blockingJobStates(input.emptyQueue).join();
+  return [{on, argv: shellProgram('upgrade/blocking-jobs', slurmPaths(config).bin, states)}];
+}
 
 export function releaseBlockers(context: ReleaseContext): readonly Finding[] {
   const {
@@ -26,15 +38,12 @@ export function releaseBlockers(context: ReleaseContext): readonly Finding[] {
   if (syncedControllers(snapshot, config).length < controllersWith(config, 'mariadb').length)
     found.push(criticalFinding('MembersNotServing', {service: 'MariaDB'}));
   if (controllersWith(config, 'slurm').length === 0) return found;
-  const queue = readingValue(snapshot.shared.slurmCluster)?.jobsByState;
-  if (queue === undefined) return [...found, criticalFinding('MembersNotServing', {service: 'Slurm'})];
-  const states = blockingJobStates(emptyQueue);
-  const count = Object.entries(queue).reduce(
-    (sum, [state, jobs]) => sum + (states.includes(state.toLowerCase()) ? jobs : 0),
-    0,
-  );
-  // Slurm's count may include the one job of the user checks. The step that closes the queue tells that from a user's.
-  if (count > 1) found.push(criticalFinding('UpgradeJobs', {count, states: states.join()}));
+  if (snapshot.shared.slurmCluster.kind !== 'seen')
+    return [...found, criticalFinding('MembersNotServing', {service: 'Slurm'})];
+  const jobs = snapshot.jobCount ?? {why: t('it was not queried')};
+  if ('why' in jobs) return [...found, criticalFinding('UpgradeJobsUnknown', {why: jobs.why})];
+  const states = blockingJobStates(emptyQueue).join();
+  if (jobs.count > 0) found.push(criticalFinding('UpgradeJobs', {count: jobs.count, states}));
   const next = findDistribution(to)?.versions.slurm;
   const hasOwnPackages = config.nodes.controllers.some(({hostname}) =>
     hasSchedmdSlurm(surveyOf(snapshot, hostname)?.packages ?? {}),

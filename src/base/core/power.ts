@@ -20,8 +20,6 @@ export type PowerFacts = {
   readonly hosts: Readonly<Record<HostName, HostPower>>;
   /** The host of the cluster on which this program runs, if any. */
   readonly ownHost?: HostName;
-  /** The number of jobs on the nodes that are to be powered off, or the reason why it is unknown. */
-  readonly jobs?: {readonly count: number} | {readonly why: Text};
 };
 
 /** The reason with which `power off` drains nodes. `power on` resumes only nodes that have it. */

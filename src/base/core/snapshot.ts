@@ -12,6 +12,7 @@ import type {RedisFacts} from './facts/redis.ts';
 import type {SlurmClusterFacts, SlurmFacts} from './facts/slurm.ts';
 import type {SurveyFacts} from './facts/survey.ts';
 import type {WebFacts} from './facts/web.ts';
+import type {Text} from './message.ts';
 import type {PowerFacts} from './power.ts';
 import {type Instant, notAsked, type Reading} from './reading.ts';
 import type {ResticListing} from './restic-snapshot.ts';
@@ -65,6 +66,8 @@ export type Snapshot = {
   readonly brickMounts?: Readonly<Record<HostName, BrickMountReading>>;
   /** For planning only. Monitoring and failover never query a BMC. */
   readonly power?: PowerFacts;
+  /** For planning only: the number of jobs that the action would disturb, or the reason why it is unknown. */
+  readonly jobCount?: {readonly count: number} | {readonly why: Text};
   /** For planning only: the Galera servers that were watched and applied no change. */
   readonly stalledDatabases?: readonly HostName[];
 };

@@ -75,7 +75,10 @@ export async function probeAndPlanWithSnapshot(
   const pastOperationsRead = pastOperations(state, config.cluster.name, controllers, auditSignal);
   const run = await loadReferencedRun(request.input, state);
   const readAndPlan = async (reads: number) => {
-    const probed = await withLocalPackages(await collectWithPower(request, deps, signal), config.packages?.local);
+    const probed = await withLocalPackages(
+      await collectWithPowerAndJobs(request, deps, signal),
+      config.packages?.local,
+    );
     const snapshot = {
       ...(await withBundle(probed, config.packages?.offline)),
       siteFiles: await readSiteFiles(config),
@@ -93,16 +96,19 @@ export async function probeAndPlanWithSnapshot(
   return {answer, snapshot};
 }
 
-async function collectWithPower(request: ActionRequest, deps: PlanActionDeps, signal: AbortSignal): Promise<Snapshot> {
+async function collectWithPowerAndJobs(
+  request: ActionRequest,
+  deps: PlanActionDeps,
+  signal: AbortSignal,
+): Promise<Snapshot> {
   const {input} = request;
   const {config, transport} = deps;
   const {needsPowerOf, needsJobCount} = plannerOf(request.action);
-  const snapshot = await collectSnapshot(request, deps, signal);
-  const hosts = needsPowerOf?.({snapshot, config, input}) ?? [];
-  if (hosts.length === 0) return snapshot;
-  const power = await readPower(hosts, deps, signal);
-  const queries = needsJobCount?.({snapshot: {...snapshot, power}, config, input}) ?? [];
-  return {...snapshot, power: {...power, jobs: await countJobs(queries, transport, signal)}};
+  const probed = await collectSnapshot(request, deps, signal);
+  const hosts = needsPowerOf?.({snapshot: probed, config, input}) ?? [];
+  const snapshot = hosts.length === 0 ? probed : {...probed, power: await readPower(hosts, deps, signal)};
+  const queries = needsJobCount?.({snapshot, config, input}) ?? [];
+  return queries.length === 0 ? snapshot : {...snapshot, jobCount: await countJobs(queries, transport, signal)};
 }
 
 async function collectSnapshot(

@@ -7,6 +7,7 @@ import {isSameMachine, type MachineIdentity} from '../../base/core/machine-ident
 import {concat} from '../../base/core/message.ts';
 import type {HostPower, PowerFacts} from '../../base/core/power.ts';
 import type {HostName} from '../../base/core/service.ts';
+import type {Snapshot} from '../../base/core/snapshot.ts';
 import {allHosts} from '../config/hosts.ts';
 import {bmcOf} from '../config/power.ts';
 import type {ClusterConfig} from '../config/schema.ts';
@@ -100,7 +101,7 @@ export async function countJobs(
   queries: readonly JobQuery[],
   transport: Transport,
   signal: AbortSignal,
-): Promise<NonNullable<PowerFacts['jobs']>> {
+): Promise<NonNullable<Snapshot['jobCount']>> {
   try {
     const jobs = await mapConcurrently(queries, async ({on, argv}) => {
       const output = await transport.connection(on).inspector.inspect(argv, {timeoutMs: jobQueryTimeoutMs}, signal);

@@ -17,7 +17,11 @@ export function servingCluster(found = {}, jobsByState = {}): Snapshot {
     each.hostname,
     seen(survey(each.ip_address, {brick: 'volume', glusterVolumes, ...found})),
   ]);
-  let snapshot: Snapshot = {...bare, shared: {...shared, slurmCluster: seen({jobsByState, badNodes: []} as never)}};
+  let snapshot: Snapshot = {
+    ...bare,
+    jobCount: {count: 0},
+    shared: {...shared, slurmCluster: seen({jobsByState, badNodes: []} as never)},
+  };
   for (const probe of ['glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived'] as const)
     snapshot = withReadings(snapshot, probe, hosts[probe]);
   return withReadings(snapshot, 'survey', Object.fromEntries(surveys));
