@@ -1,10 +1,26 @@
-// Builds steps that stop a systemd unit, stop and mask it, or unmask and start it.
+// Builds steps that start a systemd unit, stop it, stop and mask it, or unmask and start it.
 
 import type {Check} from '../base/core/check.ts';
+import type {RestartMarkerName} from '../base/core/operation.ts';
 import type {Stage, Step} from '../base/core/plan.ts';
 import type {HostName} from '../base/core/service.ts';
 import {t} from '../base/text/phrases.ts';
-import {check, step} from './step.ts';
+import {check, type StepSpec, step} from './step.ts';
+
+type StepDetails = Pick<StepSpec, 'title' | 'after'>;
+
+/** Enables and starts the unit. If it was already running, it is restarted where its files have set the marker. */
+export function startOrRestartSteps(
+  stage: string,
+  on: HostName,
+  {unit, mark}: {readonly unit: string; readonly mark: RestartMarkerName},
+  {start, restart}: {readonly start: StepDetails; readonly restart: StepDetails},
+): readonly Step[] {
+  return [
+    step({stage, on, ...start, operation: {kind: 'unit', unit, state: 'started', enabled: true, clears: [mark]}}),
+    step({stage, on, ...restart, operation: {kind: 'restart', unit, mark, how: 'restart'}}),
+  ];
+}
 
 export type UnitStops = {
   readonly stage: Stage;

@@ -11,6 +11,7 @@ import {idempotentProgram} from '../command-operations.ts';
 import {writeStep} from '../file-steps.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';
+import {startOrRestartSteps} from '../unit-steps.ts';
 import {gateCommand, hasReplicatedBrick, settleUnit} from './deploy-comparison.ts';
 import {writeCheckUnit} from './deploy-write-check.ts';
 import {
@@ -71,19 +72,15 @@ export function repairSteps(stage: string, on: HostName, config: ClusterConfig):
     writeStep(stage, on, spaceScript, [scriptFile('sh', programText('glusterfs/watch-space.sh'))], [mark], '0755'),
     writeStep(stage, on, loopScript, loop, [mark], '0755'),
     writeStep(stage, on, `/etc/systemd/system/${unit}`, service, [mark]),
-    step({
+    ...startOrRestartSteps(
       stage,
       on,
-      title: t('start the automatic repair of the volume'),
-      operation: {kind: 'unit', unit, state: 'started', enabled: true, clears: [mark]},
-      after: [check('unit-active', {unit})],
-    }),
-    step({
-      stage,
-      on,
-      title: t('restart the automatic repair of the volume if it changed'),
-      operation: {kind: 'restart', unit, mark, how: 'restart'},
-    }),
+      {unit, mark},
+      {
+        start: {title: t('start the automatic repair of the volume'), after: [check('unit-active', {unit})]},
+        restart: {title: t('restart the automatic repair of the volume if it changed')},
+      },
+    ),
   ];
 }
 

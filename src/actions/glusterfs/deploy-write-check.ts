@@ -9,6 +9,7 @@ import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {allHostsSupport} from '../platform.ts';
 import {render, renderPlain} from '../render.ts';
 import {check, step} from '../step.ts';
+import {startOrRestartSteps} from '../unit-steps.ts';
 
 export const writeCheckUnit = 'hpcha-gluster-write-check.service';
 const writeCheckScript = '/usr/local/lib/hpcha/gluster-write-check';
@@ -66,18 +67,14 @@ export function writeCheckSteps(
         ...owned,
       },
     }),
-    step({
+    ...startOrRestartSteps(
       stage,
       on,
-      title: t('start the write check'),
-      operation: {kind: 'unit', unit: writeCheckUnit, state: 'started', enabled: true, clears: [mark]},
-      after: [check('file-fresh', {path: lastWriteFile, seconds: 60})],
-    }),
-    step({
-      stage,
-      on,
-      title: t('restart the write check if it changed'),
-      operation: {kind: 'restart', unit: writeCheckUnit, mark, how: 'restart'},
-    }),
+      {unit: writeCheckUnit, mark},
+      {
+        start: {title: t('start the write check'), after: [check('file-fresh', {path: lastWriteFile, seconds: 60})]},
+        restart: {title: t('restart the write check if it changed')},
+      },
+    ),
   ];
 }

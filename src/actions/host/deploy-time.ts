@@ -9,6 +9,7 @@ import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {writeStep} from '../file-steps.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';
+import {startOrRestartSteps} from '../unit-steps.ts';
 
 type TimeOptions = {
   readonly controller: boolean;
@@ -55,19 +56,15 @@ export function timeSteps(stage: string, on: HostName, config: ClusterConfig, op
         ]
       : []),
     ...(container ? [monitorOnlyStep(stage, on), allowInContainerStep(stage, on, unit)] : []),
-    step({
+    ...startOrRestartSteps(
       stage,
       on,
-      title: t('start chrony'),
-      operation: {kind: 'unit', unit, state: 'started', enabled: true, clears: [mark]},
-      after: [check('unit-active', {unit})],
-    }),
-    step({
-      stage,
-      on,
-      title: t('restart chrony if its files changed'),
-      operation: {kind: 'restart', unit, mark, how: 'restart'},
-    }),
+      {unit, mark},
+      {
+        start: {title: t('start chrony'), after: [check('unit-active', {unit})]},
+        restart: {title: t('restart chrony if its files changed')},
+      },
+    ),
   ];
 }
 

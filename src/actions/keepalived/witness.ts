@@ -7,7 +7,8 @@ import {replicationAddress} from '../../engine/config/networks.ts';
 import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {writeStep} from '../file-steps.ts';
 import {render, renderPlain} from '../render.ts';
-import {check, step} from '../step.ts';
+import {check} from '../step.ts';
+import {startOrRestartSteps} from '../unit-steps.ts';
 import {scriptsDirectory, systemdDirectory} from '../web/paths.ts';
 import {healthChecksOf, scriptDirectory, vrrpPeers} from './settings.ts';
 
@@ -60,19 +61,14 @@ export function witnessSteps(
     writeStep(stage, on, `${scripts}/witness`, render('keepalived/witness.sh', data), [], '0755'),
     writeStep(stage, on, `${systemdDirectory}/hpcha-witness@.service`, render('keepalived/witness.service', data)),
     writeStep(stage, on, `${systemdDirectory}/${socket}`, render('keepalived/witness.socket', data), [mark]),
-    step({
+    ...startOrRestartSteps(
       stage,
       on,
-      title: t('start the witness socket'),
-      operation: {kind: 'unit', unit: socket, state: 'started', enabled: true, clears: [mark]},
-      after,
-    }),
-    step({
-      stage,
-      on,
-      title: t('restart the witness socket if it changed'),
-      operation: {kind: 'restart', unit: socket, mark, how: 'restart'},
-      after,
-    }),
+      {unit: socket, mark},
+      {
+        start: {title: t('start the witness socket'), after},
+        restart: {title: t('restart the witness socket if it changed'), after},
+      },
+    ),
   ];
 }

@@ -23,6 +23,7 @@ import {programStep} from '../program-step.ts';
 import {render} from '../render.ts';
 import {galeraRecoveryKey} from '../secret-refs.ts';
 import {check, step} from '../step.ts';
+import {startOrRestartSteps} from '../unit-steps.ts';
 import {scriptsDirectory, systemdDirectory} from '../web/paths.ts';
 import {comparisonSteps} from './deploy-comparison.ts';
 
@@ -105,22 +106,15 @@ function watchFiles(controller: ControllerConfig, config: ClusterConfig): readon
 
 function enableSteps(on: HostName, {unit, mark}: typeof watch | typeof peer): readonly Step[] {
   const after = [check('unit-active', {unit})];
-  return [
-    step({
-      stage,
-      on,
-      title: t('start {unit}', {unit}),
-      operation: {kind: 'unit', unit, state: 'started', enabled: true, clears: [mark]},
-      after,
-    }),
-    step({
-      stage,
-      on,
-      title: t('restart {unit} if its files have changed', {unit}),
-      operation: {kind: 'restart', unit, mark, how: 'restart'},
-      after,
-    }),
-  ];
+  return startOrRestartSteps(
+    stage,
+    on,
+    {unit, mark},
+    {
+      start: {title: t('start {unit}', {unit}), after},
+      restart: {title: t('restart {unit} if its files have changed', {unit}), after},
+    },
+  );
 }
 
 function disableStep(on: HostName, unit: string): Step {

@@ -15,6 +15,7 @@ import {filesStep, type RootFile} from '../file-steps.ts';
 import {peerWitnessAddresses, witnessPort} from '../keepalived/witness.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';
+import {startOrRestartSteps} from '../unit-steps.ts';
 import {scriptsDirectory, systemdDirectory} from '../web/paths.ts';
 
 type Host = ControllerConfig | ComputeNodeConfig;
@@ -97,16 +98,13 @@ function controllerFiles(controller: ControllerConfig, config: ClusterConfig): r
 }
 
 function startSteps(stage: string, on: HostName, {unit, mark}: typeof socket | typeof watch): readonly Step[] {
-  const after = [check('unit-active', {unit})];
-  const start = {kind: 'unit', unit, state: 'started', enabled: true, clears: [mark]} as const;
-  return [
-    step({stage, on, title: t('start {unit}', {unit}), operation: start}),
-    step({
-      stage,
-      on,
-      title: t('restart {unit} if its files have changed', {unit}),
-      operation: {kind: 'restart', unit, mark, how: 'restart'},
-      after,
-    }),
-  ];
+  return startOrRestartSteps(
+    stage,
+    on,
+    {unit, mark},
+    {
+      start: {title: t('start {unit}', {unit})},
+      restart: {title: t('restart {unit} if its files have changed', {unit}), after: [check('unit-active', {unit})]},
+    },
+  );
 }

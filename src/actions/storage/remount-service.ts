@@ -3,24 +3,19 @@
 import type {Step} from '../../base/core/plan.ts';
 import type {HostName} from '../../base/core/service.ts';
 import {t} from '../../base/text/phrases.ts';
-import {check, step} from '../step.ts';
+import {check} from '../step.ts';
+import {startOrRestartSteps} from '../unit-steps.ts';
 
 /** `name` is the unit without `.service`, and also the restart mark of its files. */
 export function runRemountService(stage: string, on: HostName, name: string): readonly Step[] {
   const unit = `${name}.service`;
-  return [
-    step({
-      stage,
-      on,
-      title: t('start the remount service'),
-      operation: {kind: 'unit', unit, state: 'started', enabled: true, clears: [name]},
-      after: [check('unit-active', {unit})],
-    }),
-    step({
-      stage,
-      on,
-      title: t('restart the remount service if it changed'),
-      operation: {kind: 'restart', unit, mark: name, how: 'restart'},
-    }),
-  ];
+  return startOrRestartSteps(
+    stage,
+    on,
+    {unit, mark: name},
+    {
+      start: {title: t('start the remount service'), after: [check('unit-active', {unit})]},
+      restart: {title: t('restart the remount service if it changed')},
+    },
+  );
 }

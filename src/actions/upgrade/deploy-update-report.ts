@@ -9,7 +9,7 @@ import {portalMount} from '../../engine/config/portal-storage.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {directoryStep, filesStep, type RootFile} from '../file-steps.ts';
 import {render} from '../render.ts';
-import {step} from '../step.ts';
+import {startOrRestartSteps} from '../unit-steps.ts';
 import {scriptsDirectory, systemdDirectory} from '../web/paths.ts';
 
 const mark = 'hpcha-updates';
@@ -29,17 +29,14 @@ export function updateReportSteps(stage: string, on: HostName, config: ClusterCo
       file(`${systemdDirectory}/${unit}`, unitText),
       {...file('/etc/apt/apt.conf.d/05hpcha-package-lists', render('prepare/package-lists.conf', {})), marks: []},
     ]),
-    step({
+    ...startOrRestartSteps(
       stage,
       on,
-      title: t('start {unit}', {unit: mark}),
-      operation: {kind: 'unit', unit, state: 'started', enabled: true, clears: [mark]},
-    }),
-    step({
-      stage,
-      on,
-      title: t('restart {unit} if its configuration has changed', {unit: mark}),
-      operation: {kind: 'restart', unit, mark, how: 'restart'},
-    }),
+      {unit, mark},
+      {
+        start: {title: t('start {unit}', {unit: mark})},
+        restart: {title: t('restart {unit} if its configuration has changed', {unit: mark})},
+      },
+    ),
   ];
 }

@@ -14,6 +14,7 @@ import {directoryStep, filesStep, type RootFile, writeStep} from '../file-steps.
 import {surveyOf} from '../platform.ts';
 import {render, textWithSecrets} from '../render.ts';
 import {check, step} from '../step.ts';
+import {startOrRestartSteps} from '../unit-steps.ts';
 import {grafana, prometheus, scriptsDirectory, secretsDirectory, settingsDirectory, systemdDirectory} from './paths.ts';
 
 const grafanaMark = 'hpcha-grafana';
@@ -67,20 +68,15 @@ export function grafanaSteps(stage: string, on: HostName, config: ClusterConfig)
       file(`${systemdDirectory}/${unit}.d/hpcha.conf`, 'web/grafana-unit.conf'),
     ]),
     writeStep(stage, on, script, render('web/grafana-password.sh', {...data, group}), [], '0755'),
-    step({
+    ...startOrRestartSteps(
       stage,
       on,
-      title: t('start Grafana'),
-      operation: {kind: 'unit', unit, state: 'started', enabled: true, clears: [grafanaMark]},
-      after: [check('unit-active', {unit})],
-    }),
-    step({
-      stage,
-      on,
-      title: t('restart Grafana if its files changed'),
-      operation: {kind: 'restart', unit, mark: grafanaMark, how: 'restart'},
-      after: [check('unit-active', {unit})],
-    }),
+      {unit, mark: grafanaMark},
+      {
+        start: {title: t('start Grafana'), after: [check('unit-active', {unit})]},
+        restart: {title: t('restart Grafana if its files changed'), after: [check('unit-active', {unit})]},
+      },
+    ),
     // The unit passes the password only to a new Grafana. One that already has a database keeps the password stored
     // there.
     step({

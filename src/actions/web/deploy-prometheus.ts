@@ -7,7 +7,8 @@ import {t} from '../../base/text/phrases.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {directoryStep, type RootFile} from '../file-steps.ts';
 import {render} from '../render.ts';
-import {check, step} from '../step.ts';
+import {check} from '../step.ts';
+import {startOrRestartSteps} from '../unit-steps.ts';
 import {prometheus, settingsDirectory, systemdDirectory} from './paths.ts';
 
 const mark = 'hpcha-prometheus';
@@ -49,19 +50,14 @@ export function prometheusSteps(stage: string, on: HostName, config: ClusterConf
   return [
     directoryStep(stage, on, `${settingsDirectory}/prometheus`, '0755'),
     directoryStep(stage, on, prometheus.data, '0750', 'prometheus'),
-    step({
+    ...startOrRestartSteps(
       stage,
       on,
-      title: t('start Prometheus'),
-      operation: {kind: 'unit', unit, state: 'started', enabled: true, clears: [mark]},
-      after: [check('unit-active', {unit})],
-    }),
-    step({
-      stage,
-      on,
-      title: t('restart Prometheus if its files changed'),
-      operation: {kind: 'restart', unit, mark, how: 'restart'},
-      after: [check('unit-active', {unit})],
-    }),
+      {unit, mark},
+      {
+        start: {title: t('start Prometheus'), after: [check('unit-active', {unit})]},
+        restart: {title: t('restart Prometheus if its files changed'), after: [check('unit-active', {unit})]},
+      },
+    ),
   ];
 }

@@ -8,7 +8,7 @@ import {controllersWith, hasSlurmLease} from '../../../engine/config/hosts.ts';
 import type {ClusterConfig} from '../../../engine/config/schema.ts';
 import {writeStep} from '../../file-steps.ts';
 import {render} from '../../render.ts';
-import {step} from '../../step.ts';
+import {startOrRestartSteps} from '../../unit-steps.ts';
 import {systemdDirectory} from '../../web/paths.ts';
 
 export const fence = {rules: leasePaths.fenceRules, unit: 'hpcha-fence.service'} as const;
@@ -39,17 +39,14 @@ export function loginFenceSteps(stage: string, on: HostName, config: ClusterConf
   const {unit} = fence;
   return [
     ...fenceFiles(stage, on, config, true),
-    step({
+    ...startOrRestartSteps(
       stage,
       on,
-      title: t('load the nftables rules'),
-      operation: {kind: 'unit', unit, state: 'started', enabled: true, clears: [loginMark]},
-    }),
-    step({
-      stage,
-      on,
-      title: t('reload the nftables rules if they changed'),
-      operation: {kind: 'restart', unit, mark: loginMark, how: 'restart'},
-    }),
+      {unit, mark: loginMark},
+      {
+        start: {title: t('load the nftables rules')},
+        restart: {title: t('reload the nftables rules if they changed')},
+      },
+    ),
   ];
 }
