@@ -79,6 +79,17 @@ describe('the steps of a change', () => {
     expect(added.covers).toEqual(everyHost);
   });
 
+  it("restarts nothing because of another administrator's login and directories", () => {
+    const on = (home) => ({
+      ssh: {identity_file: `${home}/key`, known_hosts: `${home}/known_hosts`},
+      files: [{source: `${home}/motd`, to: '/etc/motd'}],
+    });
+    const applied = [{config: configOf(on('/home/ann')), siteFiles: {}, hosts: everyHost}];
+    const added = planOf(plan({...addUser, ...on('/home/bob')}, {applied}));
+    expect(restarts(added).join()).not.toMatch(/hpcha-web/);
+    expect(JSON.stringify(added.steps.flatMap(filesWrittenBy))).not.toContain('/home/bob');
+  });
+
   it.each([
     ['gets a first Slurm account', [], ['lee']],
     ['loses the last Slurm account', ['lee'], []],

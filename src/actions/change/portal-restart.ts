@@ -3,14 +3,14 @@
 
 import type {Step} from '../../base/core/plan.ts';
 import {isDeepEqual} from '../../base/core/plan-equality.ts';
-import {publicConfigPath, publicConfigText} from '../../engine/config/public-config.ts';
+import {deployedConfigText, publicConfigPath} from '../../engine/config/public-config.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {AppliedRevision} from '../action.ts';
 import type {Deployment} from './affected-steps.ts';
 
 function settingsOfServices(config: ClusterConfig): unknown {
   const slurm = {...config.slurm, partitions: [], accounts: {}, qos: {}};
-  return JSON.parse(publicConfigText({...config, users: [], groups: {}, slurm}));
+  return JSON.parse(deployedConfigText({...config, users: [], groups: {}, slurm}));
 }
 
 export function withoutNeedlessPortalRestart(wanted: Deployment, applied: readonly AppliedRevision[]): Deployment {

@@ -16,7 +16,7 @@ import type {HostName} from '../../base/core/service.ts';
 import {t} from '../../base/text/phrases.ts';
 import {controllersWith} from '../../engine/config/hosts.ts';
 import {replicationAddress} from '../../engine/config/networks.ts';
-import {publicConfigText} from '../../engine/config/public-config.ts';
+import {deployedConfigText} from '../../engine/config/public-config.ts';
 import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {directoryStep, filesStep, type RootFile} from '../file-steps.ts';
 import {programStep} from '../program-step.ts';
@@ -71,7 +71,7 @@ function peerFiles(controller: ControllerConfig, config: ClusterConfig): readonl
     port: recoveryPeerPort,
   });
   return [
-    {path: recoveryConfigFile, content: [publicConfigText(controllersOnly)], mode: '0600', marks: []},
+    {path: recoveryConfigFile, content: [deployedConfigText(controllersOnly)], mode: '0600', marks: []},
     recoveryKey,
     {path: `${systemdDirectory}/${peer.unit}`, content: socket, mode: '0644', marks: [peer.mark]},
     {

@@ -6,7 +6,7 @@ import type {HostName} from '../../base/core/service.ts';
 import {type CredentialName, unsetCredential} from '../../base/core/web/services.ts';
 import {t} from '../../base/text/phrases.ts';
 import {controllersWith} from '../../engine/config/hosts.ts';
-import {publicConfigPath, publicConfigText} from '../../engine/config/public-config.ts';
+import {deployedConfigText, publicConfigPath} from '../../engine/config/public-config.ts';
 import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import type {RootFile} from '../file-steps.ts';
 import {directoryStep} from '../file-steps.ts';
@@ -50,7 +50,7 @@ export function baseFiles(config: ClusterConfig, controller: ControllerConfig): 
   const marks = [servicesMark];
   return [
     {path: `${settingsDirectory}/web.json`, content: settingsText(config, controller), mode: '0644', marks},
-    {path: publicConfigPath, content: [publicConfigText(config)], mode: '0644', marks},
+    {path: publicConfigPath, content: [deployedConfigText(config)], mode: '0644', marks},
     ...secretFiles(config),
     ...unsetWebhookFiles(config),
   ];

@@ -1,5 +1,6 @@
 // The configuration without its secrets, as the web services and their helpers read it on a controller.
 
+import {basename} from 'node:path';
 import {HpchaError} from '../../base/core/error.ts';
 import {memoizeByObject} from '../../base/core/memoize.ts';
 import {Secret, type SecretValues} from '../../base/core/secret.ts';
@@ -7,6 +8,8 @@ import {t} from '../../base/text/phrases.ts';
 import {foldNodeRanges} from './node-range.ts';
 import {resolveConfig} from './resolve.ts';
 import {type ClusterConfig, clusterSchema} from './schema.ts';
+import {mapLocalPaths} from './site-files.ts';
+import {sshSchema} from './ssh-schema.ts';
 
 /** Phase 6 writes this world-readable file on every controller (docs/development/web-services.md). */
 export const publicConfigPath = '/etc/hpcha/web/cluster.json';
@@ -34,7 +37,28 @@ export function publicConfigText(config: ClusterConfig): string {
   return `${text}\n`;
 }
 
-/** Throws a `config` error if the text is not the output of `publicConfigText`. */
+/**
+ * The copy for the controllers. It is the same whichever administrator's file it comes from, or the services would
+ * restart whenever another one made a change.
+ */
+export const deployedConfigText = memoizeByObject((config: ClusterConfig): string => {
+  const defaults = sshSchema.parse({});
+  const withPortOnly = <Owner extends Pick<ClusterConfig, 'ssh'>>(owner: Owner): Owner => ({
+    ...owner,
+    ssh: {...defaults, port: owner.ssh.port},
+  });
+  const {controllers, compute_nodes} = config.nodes;
+  return publicConfigText({
+    ...withPortOnly(mapLocalPaths(config, basename)),
+    nodes: {
+      ...config.nodes,
+      controllers: controllers.map(withPortOnly),
+      compute_nodes: compute_nodes.map(withPortOnly),
+    },
+  });
+});
+
+/** Throws a `config` error if the text is not the output of `deployedConfigText`. */
 export function readPublicConfig(text: string, where = publicConfigPath): ClusterConfig {
   const parsed = clusterSchema.safeParse(parseJson(text, where));
   if (parsed.success) return resolveConfig(parsed.data, {});

@@ -7,7 +7,7 @@ export function isPersonalKey(key: string): boolean {
 
 /** Files on the administrator's computer, whose directory differs between administrators. */
 export function isLocalFileKey(key: string): boolean {
-  return /^(files\.source|packages\.local|packages\.local|web\.nginx_include|slurm\.(include|prolog|epilog|job_submit|topology))$/.test(
+  return /^(files\.source|packages\.local|web\.nginx_include|slurm\.(include|prolog|epilog|job_submit|topology))$/.test(
     key,
   );
 }

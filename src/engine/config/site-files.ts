@@ -11,25 +11,26 @@ const slurmKeys = ['prolog', 'epilog', 'job_submit', 'topology'] as const;
 
 /** Resolves local paths from the directory of the configuration file rather than the working directory. */
 export function withLocalPaths(config: ClusterConfig, directory: string): ClusterConfig {
+  return mapLocalPaths(config, (path) => resolve(directory, path));
+}
+
+export function mapLocalPaths(config: ClusterConfig, convert: (path: string) => string): ClusterConfig {
   const {packages, slurm, web, files} = config;
-  const absolute = (path: string): string => resolve(directory, path);
   return {
     ...config,
     ...(packages && {
       packages: {
         ...packages,
-        ...(packages.offline && {offline: absolute(packages.offline)}),
-        ...(packages.local && {local: absolute(packages.local)}),
+        ...(packages.offline && {offline: convert(packages.offline)}),
+        ...(packages.local && {local: convert(packages.local)}),
       },
     }),
-    ...(files && {files: files.map((rule) => ({...rule, source: absolute(rule.source)}))}),
-    ...(web.nginx_include && {web: {...web, nginx_include: absolute(web.nginx_include)}}),
+    ...(files && {files: files.map((rule) => ({...rule, source: convert(rule.source)}))}),
+    ...(web.nginx_include && {web: {...web, nginx_include: convert(web.nginx_include)}}),
     slurm: {
       ...slurm,
-      ...(slurm.include && {include: slurm.include.map(absolute)}),
-      ...Object.fromEntries(
-        slurmKeys.flatMap((key) => (slurm[key] === undefined ? [] : [[key, absolute(slurm[key])]])),
-      ),
+      ...(slurm.include && {include: slurm.include.map((path) => convert(path))}),
+      ...Object.fromEntries(slurmKeys.flatMap((key) => (slurm[key] === undefined ? [] : [[key, convert(slurm[key])]]))),
     },
   };
 }
