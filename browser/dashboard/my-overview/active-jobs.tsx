@@ -74,7 +74,7 @@ function Jobs({jobs}: {readonly jobs: readonly Job[]}): ReactNode {
     },
     {title: t('job.name'), cell: ({name}) => <span className={style['long']}>{name}</span>},
     {title: t('job.state'), cell: (job) => <JobStatus job={job} />},
-    {title: t('job.partition'), cell: ({partition}) => partition ?? '–'},
+    {title: t('job.partition'), nowrap: true, cell: ({partition}) => partition ?? '–'},
     {title: t('job.time'), nowrap: true, cell: timeOf},
   ];
   // A job that starts between the two requests is in both responses.

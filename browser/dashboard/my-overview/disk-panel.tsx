@@ -5,6 +5,7 @@ import {formatBytes, formatCount} from '../../../src/base/core/quantity.ts';
 import {quotaWarningPercent} from '../../../src/base/core/quotas.ts';
 import {type DiskUsage, getDiskUsage} from '../../shared/api/capacity.ts';
 import {momentText} from '../../shared/jobs/job-table.tsx';
+import {Note} from '../../shared/kit/failure-note.tsx';
 import {Panel} from '../../shared/kit/panel.tsx';
 import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
@@ -28,13 +29,12 @@ export function DiskPanel(): ReactNode {
 function Quota({bytes, quotaBytes}: {readonly bytes: number; readonly quotaBytes: number}): ReactNode {
   const t = useTranslate();
   const percent = Math.floor((100 * bytes) / quotaBytes);
+  const isFull = percent >= 100;
   return (
     <>
       <p>{t('mine.quota', {percent, quota: formatBytes(quotaBytes)})}</p>
       {percent >= quotaWarningPercent && (
-        <p role="alert">
-          <strong>{t(percent >= 100 ? 'mine.quota-full' : 'mine.quota-filling')}</strong>
-        </p>
+        <Note level={isFull ? 'critical' : 'warning'}>{t(isFull ? 'mine.quota-full' : 'mine.quota-filling')}</Note>
       )}
     </>
   );

@@ -28,7 +28,7 @@ export function JobTable({jobs, withUser, actions}: JobTableProps): ReactNode {
     {title: t('job.name'), cell: ({name}) => name},
     ...(withUser === true ? [{title: t('job.user'), cell: ({user}: Job) => user}] : []),
     {title: t('job.state'), cell: (job) => <JobStatus job={job} />},
-    {title: t('job.partition'), cell: ({partition}) => partition ?? '–'},
+    {title: t('job.partition'), nowrap: true, cell: ({partition}) => partition ?? '–'},
     {title: t('job.cpus'), cell: ({cpus}) => cpus ?? '–'},
     {
       title: t('job.time'),

@@ -9,8 +9,8 @@ export const jobTexts = {
   'jobs.all': {en: 'Jobs', ko: '작업'},
   'jobs.all-lead': {en: 'The jobs of all users.', ko: '모든 사용자의 작업입니다.'},
   'jobs.lost': {
-    en: 'On {time}, a failure of the cluster removed {count} of your jobs from the queue: {ids}. Check whether they have run, and submit them again if not. An administrator has their scripts.',
-    ko: '{time}에 클러스터 장애로 내 작업 {count}개가 큐에서 사라졌습니다: {ids}. 실행되었는지 확인하고, 실행되지 않았으면 다시 제출하십시오. 스크립트는 관리자가 보관하고 있습니다.',
+    en: 'At {time}, a failure of the cluster removed {count} of your jobs from the queue ({ids}). Submit each job again unless it has run. An administrator has the scripts.',
+    ko: '{time}에 클러스터 장애로 내 작업 {count}개가 큐에서 사라졌습니다({ids}). 실행되었는지 확인하고, 실행되지 않았으면 다시 제출하십시오. 스크립트는 관리자가 보관하고 있습니다.',
   },
   'jobs.none': {en: 'No matching jobs.', ko: '해당하는 작업이 없습니다.'},
   'jobs.none-at-all': {
@@ -135,7 +135,7 @@ export const jobTexts = {
   'submit.field.tasks': {en: 'Tasks', ko: '태스크'},
   'submit.field.cpusPerTask': {en: 'CPUs per task', ko: '태스크당 CPU'},
   'submit.field.memory': {en: 'Memory per node', ko: '노드당 메모리'},
-  'submit.memory-rule': {en: 'such as 4G or 512M', ko: '예: 4G, 512M'},
+  'submit.memory-rule': {en: 'such as 4G', ko: '예: 4G, 512M'},
   'submit.field.timeLimit': {en: 'Time limit', ko: '시간 제한'},
   'submit.time-rule': {en: 'such as 30m, 1h or 2-12:00:00', ko: '예: 30m, 1h, 2-12:00:00'},
   'submit.field.gpus': {en: 'GPUs', ko: 'GPU'},

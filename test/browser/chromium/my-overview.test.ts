@@ -3,6 +3,7 @@
 import {mkdirSync} from 'node:fs';
 import type {Page} from 'playwright-core';
 import {describe, expect, it} from 'vitest';
+import {signIn} from './open-browser.ts';
 import {canBrowse, useSite} from './use-site.ts';
 
 const panel = (page: Page, name: string) => page.getByRole('region', {name});
@@ -25,6 +26,18 @@ describe.runIf(canBrowse)('the first page', () => {
     expect(await page.locator('body').innerText()).not.toMatch(/galera|mariadb|keepalived|VIP|fault tolerance/i);
     at.site.live.cut(true);
     await page.getByText('The state of the cluster is not known').waitFor();
+  });
+
+  it('warns a user about their lost jobs and a nearly full quota', async () => {
+    const {page} = await at.open();
+    const volume = {freeBytes: 1000, totalBytes: 2000};
+    const usage = {path: '/home/mina', bytes: 95, quotaBytes: 100, entries: 1, incomplete: null, volume};
+    await page.route('**/api/files/usage', (route) => route.fulfill({json: {...usage, measuredAt: new Date()}}));
+    await page.route('**/api/jobs/lost', (route) => route.fulfill({json: [{at: 5, count: 3, ids: [31, 32]}]}));
+    await signIn(page, 'mina');
+    const warnings = page.locator('[role=alert][data-level=warning]');
+    await warnings.getByText('removed 3 of your jobs from the queue (31, 32, …).').waitFor();
+    await warnings.getByText('Your quota is almost used').waitFor();
   });
 
   it('shows an operator the cluster, and their own overview with an incomplete disk usage as such', async () => {

@@ -131,8 +131,8 @@ const jobs = {
     status: 404,
     what: {en: 'the output file {path} does not exist', ko: '출력 파일 {path}이(가) 없습니다'},
     hint: {
-      en: 'it was moved or deleted, or the job never created it',
-      ko: '옮겨졌거나 삭제되었거나 작업이 만들지 못했습니다',
+      en: 'check whether it was moved or deleted, and whether the job could create it',
+      ko: '파일이 옮겨지거나 삭제되었는지, 작업이 파일을 만들 수 있었는지 확인하십시오',
     },
   },
   'limit-elapsed': {
