@@ -1,6 +1,6 @@
 title: {en: Jupyter notebook, ko: Jupyter 노트북}
 serve: http
-needs: [jupyter-notebook]
+needs: [jupyter-lab|jupyter-notebook]
 fields:
   hours: {label: {en: Hours, ko: 시간}, type: number, default: 2, min: 1, max: 72}
   cores: {label: {en: Cores, ko: 코어 수}, type: number, default: 1, min: 1, max: 256}
@@ -13,4 +13,4 @@ script: |
   for app in NotebookApp ServerApp; do
     set -- "$@" "--$app.sock=$SOCKET" "--$app.base_url=$BASE_PATH" "--$app.token=" "--$app.allow_remote_access=True"
   done
-  exec jupyter-notebook --no-browser --KernelManager.transport=ipc "$@"
+  exec "$(command -v jupyter-lab || echo jupyter-notebook)" --no-browser --KernelManager.transport=ipc "$@"
