@@ -10,7 +10,8 @@ import {type OwnLab, ownLab} from '../lab/support/own-lab.ts';
 import {slurmOn} from '../lab/support/slurm-lease.ts';
 
 let site: OwnLab;
-const slowly = {timeout: 240_000, interval: 2000};
+/** A `status` every few seconds would take the CPU time that the catch-up needs. */
+const slowly = {timeout: 300_000, interval: 15_000};
 
 beforeAll(async () => {
   site = await ownLab('revisions', '--controllers', '3', '--compute', '2', '--traits', 'quick');

@@ -67,7 +67,7 @@ async function round(revision: Revision, held: readonly HostName[], turns: Map<H
     // A node that cannot catch up must not hold up a controller.
     const controllers = ready.filter((host) => controllerNamed(config, host) !== undefined);
     const hosts = controllers.length > 0 ? controllers : ready;
-    if (hosts.length === 0 || (await catchUp(hosts, {revision, ssh, transport}))) return;
+    if (hosts.length === 0 || (await catchUp(hosts, {revision, ssh, transport}).catch(logFailure))) return;
     for (const host of hosts) {
       const failures = turns.get(host)?.failures ?? 0;
       turns.set(host, {
@@ -101,6 +101,13 @@ let lastLine = '';
 function log(line: string): void {
   if (line !== lastLine) process.stdout.write(`${line}\n`);
   lastLine = line;
+}
+
+/** If the service exited instead, its next start would try again immediately, on all controllers at the same time. */
+function logFailure(thrown: unknown): false {
+  if (!isHpchaError(thrown)) throw thrown;
+  log(thrown.message);
+  return false;
 }
 
 /** Resolves to false if the plan was refused, or if its run has failed. */

@@ -361,6 +361,11 @@ describe('a controller that applies a stored revision', () => {
     expect(await planStored(1)).toMatchObject({findings: [{code: 'CatchUpOvertaken'}]});
   });
 
+  it('is refused, and names the controllers, if none that has the revision could be read', async () => {
+    for (const host of ['s1', 's2']) cluster.down.add(host);
+    expect(await planStored(2)).toMatchObject({kind: 'refusal', findings: [{where: 's1'}, {where: 's2'}]});
+  });
+
   it('is refused if a host needs a file that is too large for it', async () => {
     ann.edit('slurm:\n', 'files: [{source: image, to: /opt/image}]\nslurm:\n');
     ann.write('x'.repeat(40_000), 'image');

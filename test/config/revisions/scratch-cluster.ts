@@ -84,7 +84,9 @@ export function scratchCluster() {
       const survey = Object.fromEntries(
         allHosts(config).map(({hostname}) => [
           hostname,
-          down.has(hostname) ? {kind: 'lost'} : {kind: 'seen', value: {}},
+          down.has(hostname)
+            ? {kind: 'lost', error: {code: 'unreachable', where: hostname, what: 'down'}}
+            : {kind: 'seen', value: {}},
         ]),
       );
       const context = {snapshot: {...empty, hosts: {...empty.hosts, survey}}, config, input, overrides: []};

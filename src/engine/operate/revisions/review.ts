@@ -4,6 +4,7 @@ import type {AppliedRevision} from '../../../actions/action.ts';
 import {criticalFinding} from '../../../actions/common-findings.ts';
 import {hostnames} from '../../../actions/hostnames.ts';
 import {surveyOf} from '../../../actions/platform.ts';
+import {unreachableController} from '../../../actions/platform-findings.ts';
 import type {RevisionFacts} from '../../../actions/revisions/facts.ts';
 import {buildId} from '../../../base/core/build-id.ts';
 import {mapConcurrently} from '../../../base/core/concurrency.ts';
@@ -73,6 +74,11 @@ export async function reviewRevisions(
   const members = read.filter(({inspector}) => !joining.includes(inspector.host));
   const trusted = members.length > 0 ? members : read;
   const history = historyOf(trusted, signal);
+  if (source.stored !== undefined && source.stored.revision > history.current) {
+    // Only controllers that have missed the revision were read.
+    const unread = hostnames(config.nodes.controllers).filter((host) => surveyOf(snapshot, host) === undefined);
+    if (unread.length > 0) return {blockers: unread.map((host) => unreachableController(snapshot, host))};
+  }
   const current = history.current === 0 ? undefined : await history.read(history.current);
   const stored = source.stored && (await history.read(source.stored.revision));
   const copy = stored ?? (await readWorkingCopy(source, source.text, current?.content.attachments));
