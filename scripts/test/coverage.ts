@@ -32,6 +32,7 @@ export const coverage: Readonly<Record<string, Coverage>> = {
   'cpu-priority': {minutes: 2, subjects: ['hosts']},
   'daily-work': {minutes: 7, subjects: ['console'], also: ['slurm']},
   deadlines: {minutes: 10, subjects: ['runner', 'drills', 'diagnosis'], also: ['vip', 'portal']},
+  'default-lab': {minutes: 13, subjects: ['apps', 'pages'], also: ['portal', 'lab']},
   'degraded-start': {minutes: 12, subjects: ['maintenance'], also: ['galera', 'volume']},
   'disaster-recovery': {minutes: 11, subjects: ['backup'], also: ['setup']},
   drills: {minutes: 22, subjects: ['drills'], also: ['vip', 'redis', 'galera', 'volume'], parts: 3},

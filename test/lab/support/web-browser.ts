@@ -27,7 +27,7 @@ export async function openSite(address: string, args: readonly string[] = []): P
   const [chromium, certutil] = [chromiumPath(), certutilPath()];
   if (chromium === undefined || certutil === undefined) throw new Error('there is no chromium or no certutil here');
   const home = mkdtempSync(join(tmpdir(), 'hpcha-browser-'));
-  await trust(certutil, home, address);
+  await trustPortal(certutil, join(home, '.pki/nssdb'), address);
   const browser = await openBrowser(chromium, home, args);
   return {
     origin: `https://${address}`,
@@ -39,13 +39,13 @@ export async function openSite(address: string, args: readonly string[] = []): P
   };
 }
 
-async function trust(certutil: string, home: string, address: string): Promise<void> {
+/** Creates an NSS database with the portal's CA in the directory `store`. */
+export async function trustPortal(certutil: string, store: string, address: string): Promise<void> {
   const answer = await fetch(`http://${address}/hpcha-ca.crt`, {signal: AbortSignal.timeout(10_000)});
   if (!answer.ok) throw new Error(`http://${address}/hpcha-ca.crt: ${answer.status}`);
-  const authority = join(home, 'ca.crt');
-  writeFileSync(authority, await answer.text());
-  const store = join(home, '.pki/nssdb');
   mkdirSync(store, {recursive: true});
+  const authority = join(store, 'ca.crt');
+  writeFileSync(authority, await answer.text());
   const database = `sql:${store}`;
   execFileSync(certutil, ['-N', '--empty-password', '-d', database]);
   execFileSync(certutil, ['-A', '-d', database, '-n', 'cluster', '-t', 'C,,', '-i', authority]);
