@@ -40,15 +40,25 @@ function notifySessionEnd(end: SessionEnd): void {
  * gets no response, for example during a failover, the session is kept and that failure is returned.
  */
 export async function callApi<T>(request: ApiRequest<T>): Promise<ApiResult<T>> {
-  const first = await send(request);
+  const first = await sendPatiently(request);
   if (first.kind === 'ok' || !isUnauthenticated(first.failure) || request.path.startsWith('/api/auth/log')) {
     return first;
   }
   const renewed = await renewSession(request.asAnybody);
-  if (renewed.kind === 'renewed') return send(request);
+  if (renewed.kind === 'renewed') return sendPatiently(request);
   if (renewed.kind === 'away') return {kind: 'failed', failure: renewed.failure};
   if (request.asAnybody !== true) notifySessionEnd('over');
   return first;
+}
+
+/** The requests of the previous page can occupy the user's helpers for some seconds, which is no failure of this page. */
+async function sendPatiently<T>(request: ApiRequest<T>, repeatsLeft = 3): Promise<ApiResult<T>> {
+  const result = await send(request);
+  const failure = result.kind === 'failed' ? result.failure : undefined;
+  const isRead = (request.method ?? 'GET') === 'GET';
+  if (!isRead || repeatsLeft === 0 || failure?.kind !== 'told' || failure.code !== 'helper-busy') return result;
+  await new Promise((resolve) => setTimeout(resolve, (failure.retryAfter ?? 1) * 1000));
+  return sendPatiently(request, repeatsLeft - 1);
 }
 
 export type Renewal =
