@@ -32,5 +32,5 @@ script: |
     'time1_format = %H:%M' 'clock_padding = 8 0' 'clock_font_color = #ffffff 100' >"$PRIVATE/tint2rc"
   exec dbus-run-session sh -c '
     fcitx5 &
-    command -v xfce4-session >/dev/null && exec xfce4-session
+    command -v xfce4-session >/dev/null && XDG_CURRENT_DESKTOP=XFCE XDG_MENU_PREFIX=xfce- exec xfce4-session
     exec openbox --startup "sh -c \"tint2 -c $PRIVATE/tint2rc & x-terminal-emulator\""'
