@@ -88,9 +88,10 @@ beforeAll(async () => {
 }, 1_800_000);
 
 afterEach(async ({task}) => {
+  // For a picture, Playwright adds a style that the portal's policy reports as an error.
+  if (task.result?.state !== 'fail') return;
   const name = task.name.replaceAll(/\W+/g, '-').slice(0, 20);
-  // To hide the caret, Playwright would add a style that the portal's policy reports as an error.
-  await firefox.page.screenshot({path: join(site.lab.paths.dir, `${name}.png`), caret: 'initial'});
+  await firefox.page.screenshot({path: join(site.lab.paths.dir, `${name}.png`)});
 });
 
 afterAll(async () => {

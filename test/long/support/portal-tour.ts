@@ -117,8 +117,11 @@ export async function runNotebookCell(tourist: Tourist): Promise<void> {
   const {page} = tourist;
   const open = await startApp(tourist, 'Jupyter');
   const [lab] = await Promise.all([page.context().waitForEvent('page'), open.click()]);
+  // The portal does not refresh a page that another tab hides.
+  onTestFinished(() => lab.close());
   await lab.locator('.jp-LauncherCard[data-category=Notebook]').first().click();
-  await lab.locator('.jp-Notebook-ExecutionIndicator[data-status=idle]').waitFor();
+  // The notebook's own indicator is also idle before there is a kernel, and a cell is then skipped.
+  await lab.getByText(/ipykernel\) \| Idle/).waitFor();
   await replaceText(lab.locator('.jp-Cell .cm-content'), 'import jupyterlab; jupyterlab.__version__');
   await lab.keyboard.press('Shift+Enter');
   await lab.locator('.jp-OutputArea-output', {hasText: "'4."}).waitFor();
