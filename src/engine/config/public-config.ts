@@ -41,21 +41,25 @@ export function publicConfigText(config: ClusterConfig): string {
  * The copy for the controllers. It is the same whichever administrator's file it comes from, or the services would
  * restart whenever another one made a change.
  */
-export const deployedConfigText = memoizeByObject((config: ClusterConfig): string => {
+export function deployedConfigText(config: ClusterConfig): string {
+  return publicConfigText(withoutPersonalSettings(config));
+}
+
+const withoutPersonalSettings = memoizeByObject((config: ClusterConfig): ClusterConfig => {
   const defaults = sshSchema.parse({});
   const withPortOnly = <Owner extends Pick<ClusterConfig, 'ssh'>>(owner: Owner): Owner => ({
     ...owner,
     ssh: {...defaults, port: owner.ssh.port},
   });
   const {controllers, compute_nodes} = config.nodes;
-  return publicConfigText({
+  return {
     ...withPortOnly(mapLocalPaths(config, basename)),
     nodes: {
       ...config.nodes,
       controllers: controllers.map(withPortOnly),
       compute_nodes: compute_nodes.map(withPortOnly),
     },
-  });
+  };
 });
 
 /** Throws a `config` error if the text is not the output of `deployedConfigText`. */
