@@ -91,6 +91,15 @@ describe('a failed check', () => {
     ]);
   });
 
+  it.each([
+    ['node001', 'node001'],
+    ['node[001-002]', 'cluster'],
+  ])('of the unresponsive %s is located at %s', (nodes, where) => {
+    const input = observed([failed('nodes', nodes, {logs: ['node001 responds to ping, but port 6818 times out']})]);
+    const config = {...input.config, nodes: {...input.config.nodes, compute_nodes: [{hostname: 'node001'}]}};
+    expect(judged({...input, config})).toEqual([`info UserCheckFailed ${where} node-filtered`]);
+  });
+
   it('is not reported again if another finding names its cause', () => {
     const input = observed([failed('database', 'ERROR 1040: Too many connections')]);
     expect(judged(input, [other('GaleraConnections', 'mariadb')])).toEqual([]);

@@ -25,7 +25,7 @@ export const healthPhrases = definePhrases(() => ({
   '{item} (gone)': '{item}(사라짐)',
   '{item} (modified)': '{item}(수정됨)',
   'Changed on {hosts} since the last success: {list}.': '마지막 성공 이후 {hosts}에서 바뀐 것: {list}.',
-  'status --all shows {more} more changes.': '나머지 변경 {more}건은 status --all로 볼 수 있습니다.',
+  'status --all shows more changes ({more}).': '나머지 변경 {more}건은 status --all로 볼 수 있습니다.',
   'Users cannot open the portal': '사용자가 포털을 열 수 없음',
   'Slurm commands fail': 'Slurm 명령 실패',
   'A new job would not start': '새 작업을 시작할 수 없음',

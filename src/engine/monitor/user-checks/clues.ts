@@ -82,6 +82,6 @@ function changeSentences(changes: readonly HostChange[]): readonly Text[] {
       );
       return t('Changed on {hosts} since the last success: {list}.', {hosts, list});
     }),
-    ...(more > 0 ? [t('status --all shows {more} more changes.', {more})] : []),
+    ...(more > 0 ? [t('status --all shows more changes ({more}).', {more})] : []),
   ];
 }

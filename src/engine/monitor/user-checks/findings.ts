@@ -6,7 +6,7 @@ import type {Text} from '../../../base/core/message.ts';
 import {isRealUserCheck} from '../../../base/core/real-users.ts';
 import {hasFailed, isRecent, type UserCheckName, userCheckNames} from '../../../base/core/user-checks.ts';
 import type {Observed} from '../../cluster/service-hosts.ts';
-import {slurmNodes} from '../../config/hosts.ts';
+import {hostNamed, slurmNodes} from '../../config/hosts.ts';
 import {relationsOf} from '../../findings/catalogue.ts';
 import {type KnownCause, knownCauseOf, matchingLine} from './causes.ts';
 import {checkMeanings, runsRealJob} from './checks.ts';
@@ -141,7 +141,10 @@ function commonParts(observed: Observed, name: UserCheckName, failed: readonly H
     runsRealJob(name) &&
     hosts.length <= criticalShareOfNodes * slurmNodes(observed.config).length &&
     passesElsewhere(observed, name, failed).length > 0;
-  const isOneHost = hosts.length === 1 && name !== 'nodes' && (runsRealJob(name) || failed[0]?.place === undefined);
+  const isOneHost =
+    name === 'nodes'
+      ? hostNamed(observed.config, hosts.join()) !== undefined
+      : hosts.length === 1 && (runsRealJob(name) || failed[0]?.place === undefined);
   return {
     level: isFewNodes ? 'warning' : level,
     where: isOneHost ? hosts.join() : 'cluster',
