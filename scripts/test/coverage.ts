@@ -18,6 +18,7 @@ export type Coverage = {
 };
 
 export const coverage: Readonly<Record<string, Coverage>> = {
+  'account-outages': {minutes: 12, subjects: ['health'], also: ['diagnosis']},
   'active-directory': {minutes: 10, subjects: ['people', 'signIn']},
   adopt: {minutes: 8, subjects: ['adopt'], also: ['galera', 'volume', 'slurm'], parts: 2},
   'alert-outage': {minutes: 14, subjects: ['alerts']},
