@@ -1,6 +1,7 @@
 // Compares the configuration of a plan with the revisions on the controllers, and reads which one each host has.
 
 import type {AppliedRevision} from '../../../actions/action.ts';
+import {unsurveyedControllers} from '../../../actions/change/down-controllers.ts';
 import {criticalFinding} from '../../../actions/common-findings.ts';
 import {hostnames} from '../../../actions/hostnames.ts';
 import {surveyOf} from '../../../actions/platform.ts';
@@ -76,7 +77,7 @@ export async function reviewRevisions(
   const history = historyOf(trusted, signal);
   if (source.stored !== undefined && source.stored.revision > history.current) {
     // Only controllers that have missed the revision were read.
-    const unread = hostnames(config.nodes.controllers).filter((host) => surveyOf(snapshot, host) === undefined);
+    const unread = unsurveyedControllers({snapshot, config});
     if (unread.length > 0) return {blockers: unread.map((host) => unreachableController(snapshot, host))};
   }
   const current = history.current === 0 ? undefined : await history.read(history.current);
