@@ -1,11 +1,12 @@
-// The trials that run before the first change of `setup`. The nginx trial uses the nginx of this host.
+// The trials that run before the first change of `setup`. The nginx trial runs Debian's nginx.
 
-import {existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
+import {existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {dirname, join} from 'node:path';
 import {execa} from 'execa';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {allPhases, planSetup} from '../../src/actions/setup.ts';
+import {nginxProgram} from '../browser/chromium/site/nginx.ts';
 import {bareSnapshot, configOf, planOf} from './support/cluster.ts';
 import {lifecyclePlans} from './support/sample-plans.ts';
 
@@ -53,8 +54,10 @@ describe.each(['server1', 'node001'])('the mount point of %s', (on) => {
   });
 });
 
-describe.runIf(existsSync('/usr/sbin/nginx'))('the site of nginx', () => {
+describe('the site of nginx', () => {
   beforeEach(() => {
+    mkdirSync(join(root, 'bin'));
+    symlinkSync(nginxProgram(), join(root, 'bin/nginx'));
     const temporary = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((name) => `${name}_temp_path ${root};`);
     const http = `${temporary.join(' ')} access_log off; include ${root}/etc/nginx/*-enabled/*; include ${root}/etc/nginx/conf.d/*;`;
     write('etc/nginx/nginx.conf', `pid ${root}/pid; error_log ${root}/log; events {} http {${http}}`);
