@@ -22,6 +22,8 @@ beforeAll(async () => {
   const {address} = (await statusOf(world.config)).status.vip;
   await makeUnixAccount(world.lab, 'mina', 4711);
   mina = await person(await administrator(world.config, address), {name: 'mina', role: 'user', unix: 'mina'});
+  // This request creates her directory.
+  await mina.visitor.expect(200, 'GET', '/api/files/roots');
   site = await openSite(address);
 }, 1_200_000);
 

@@ -2,6 +2,7 @@
 
 import {generateKeyPairSync, sign} from 'node:crypto';
 import {afterAll, beforeAll, describe, expect, it, onTestFinished} from 'vitest';
+import {diskUsageFile} from '../../../src/base/core/disk-usage.ts';
 import {acted} from '../support/acts.ts';
 import {cli, startCli} from '../support/cli.ts';
 import {type DeployedLab, deployedLab} from '../support/deployed-lab.ts';
@@ -171,6 +172,9 @@ describe('the overview of a researcher', () => {
     const home = String((await researcher.visitor.expect(200, 'GET', '/api/files/roots')).field(0, 'path'));
     const write = `mkdir -p ${home}/data && dd if=/dev/urandom of=${home}/data/file bs=1M count=4 conv=fsync`;
     await on('server1', `runuser -u hana -- sh -c '${write}'`);
+    // A controller that measured the directory before this write would report that figure until its next walk.
+    const measure = `systemctl stop hpcha-disk-usage; rm -f ${diskUsageFile}; systemctl start hpcha-disk-usage`;
+    await Promise.all(['server1', 'server2', 'server3'].map((host) => on(host, measure)));
     const usage = await researcher.visitor.expect(200, 'GET', '/api/files/usage');
     expect([usage.field('path'), usage.field('incomplete')]).toEqual([home, null]);
     expect(usage.field('bytes')).toBeGreaterThanOrEqual(4 * 2 ** 20);
