@@ -87,6 +87,18 @@ it('the next part of an operation runs with the first plan that is not refused',
   expect(await planInSession(session, invocation(false, true), async () => 0)).toBe(0);
 });
 
+it.each([
+  {what: 'a later part is planned again', exitCodes: [0, 77, 77, 0, 77, 0]},
+  {what: 'a later part is given up after five runs', exitCodes: [0, 77, 77, 77, 77, 77]},
+  {what: 'the first part needs a new confirmation', exitCodes: [77]},
+])('if the Runner finds that the cluster has changed, $what', async ({exitCodes}) => {
+  const part = {kind: 'plan', plan: {...plan, continues: true}};
+  const session = sessionOf(fakeIo(), part, part, part, part, {kind: 'plan', plan});
+  const left = [...exitCodes];
+  expect(await planInSession(session, invocation(false, true), async () => left.shift())).toBe(exitCodes.at(-1));
+  expect(left).toEqual([]);
+});
+
 it('the preview of an upgrade prints the packages of the hosts before the plan', async () => {
   const io = fakeIo();
   const flags = {dryRun: true, yes: false, overrides: []};

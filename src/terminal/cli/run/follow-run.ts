@@ -27,6 +27,8 @@ export type AttachOptions = {
   readonly cancelOnInterrupt: boolean;
   /** Another run follows this one. If this one succeeds, it prints no JSON, so that stdout has a single document. */
   readonly prelude?: boolean;
+  /** If the Runner refuses this run, another one follows, so the refusal is printed as progress. */
+  readonly isRepeatedIfRefused?: boolean;
   readonly summary?: RunSummary;
   /** Called after the run's last line, when it has finished or we have detached. */
   readonly ended?: (progress: RunProgress) => void;
@@ -47,7 +49,9 @@ export async function attachRun(io: CliIo, runId: string, options: AttachOptions
   const language = options.language;
   options.ended?.(progress);
   const exitCode = finished === null ? null : runExitCode(finished);
-  if (options.json) {
+  if (options.isRepeatedIfRefused === true && finished?.stop?.code === 'refused')
+    io.stderr(`… ${translate(finished.stop.what, language)}\n`);
+  else if (options.json) {
     const added = await options.summary?.json(progress);
     const isFollowedByAnother = options.prelude === true && exitCode === 0;
     if (!isFollowedByAnother) io.stdout(`${JSON.stringify({...runJson(runId, progress, gone), ...added})}\n`);

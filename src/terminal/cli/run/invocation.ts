@@ -17,6 +17,11 @@ export type Invocation = {
   readonly rolling: boolean;
   /** Another run follows this one. If this one succeeds, it prints no JSON. */
   readonly prelude?: true;
+  /**
+   * Set for the later parts of an operation, whose plans the operator does not confirm. If the Runner refuses one
+   * because the cluster has changed, it is planned again this many times, or a controller would stay in maintenance.
+   */
+  readonly repeats?: number;
   /** Runs when there is a plan, before it is shown. */
   readonly planned?: (session: Session, snapshot: Snapshot, language: Language, plan: Plan) => Promise<void>;
   /** Local work to do after the plan is confirmed and before it starts. */

@@ -15,6 +15,7 @@ import {lockedError} from '../../../engine/runner/lock/read-locks.ts';
 import type {CliIo} from '../io.ts';
 import {languageOf} from '../language.ts';
 import {freshProgram} from '../own-program.ts';
+import {exitCodeOfError} from '../print-error.ts';
 import {confirmPlan} from './confirm-plan.ts';
 import {dryRun} from './dry-run.ts';
 import {firstPasswordText} from './first-password.ts';
@@ -29,6 +30,9 @@ type SessionPlan = Awaited<ReturnType<Session['plan']>>;
 
 /** The number of runs that may collect evidence before planning is given up. */
 const maxEvidenceRuns = 4;
+
+/** How often a later part of an operation is planned again after the Runner has refused it. */
+const maxRepeats = 4;
 
 /**
  * Resolves to the exit code of the run (0, 1, 3 or 130), or to 77 if it is refused. Rejects if the cluster is locked.
@@ -59,7 +63,11 @@ export async function planInSession(
     // Report the lock before asking for confirmation. The Runner checks again when it acquires the lock.
     if (holders.length > 0) throw lockedError(holders);
     const exitCode = await run(session, answer, invocation, language);
-    if (exitCode === 0 && answer.plan.continues) return continueWhenUnblocked(session, invocation, answer.plan, run);
+    if (exitCode === 0 && answer.plan.continues)
+      return continueWhenUnblocked(session, {...invocation, repeats: maxRepeats}, answer.plan, run);
+    const {repeats = 0} = invocation;
+    if (exitCode === exitCodeOfError('refused') && repeats > 0)
+      return continueWhenUnblocked(session, {...invocation, repeats: repeats - 1}, answer.plan, run);
     if (answer.kind === 'plan' || exitCode !== 0) return exitCode;
   }
 }
@@ -162,7 +170,8 @@ export async function runPlan(
   const summary = invocation.summary === undefined ? {} : {summary: invocation.summary};
   const ended = (progress: RunProgress): void => io.stderr(firstPasswordText(progress, once, language));
   const prelude = answer.kind === 'needs-evidence' || invocation.prelude === true || plan.continues === true;
-  return attachRun(io, runId, {json, verbose, language, cancelOnInterrupt: true, prelude, ended, ...summary});
+  const following = {prelude, isRepeatedIfRefused: (invocation.repeats ?? 0) > 0};
+  return attachRun(io, runId, {json, verbose, language, cancelOnInterrupt: true, ...following, ended, ...summary});
 }
 
 /** An operator who confirms sees the whole plan. With --yes, the run's own output shows the steps. */
