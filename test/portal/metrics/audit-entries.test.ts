@@ -1,8 +1,10 @@
 // The pages of the audit log.
 
 import {expect, it} from 'vitest';
+import {auditBody} from '../../../src/engine/runner/audit/audit-body.ts';
 import {auditLine} from '../../../src/engine/runner/audit/chain.ts';
 import {auditPage} from '../../../src/portal/metrics/audit-entries.ts';
+import {file, plan, stage, step} from '../../runner/fake-cluster.ts';
 
 function replica(name: string, numbers: readonly number[]) {
   const lines = numbers.map((number) =>
@@ -32,4 +34,13 @@ it('pages through the entries of all replicas, and names a replica that was not 
 
 it('finds an old entry by its target, which is not the controller that ran the step', () => {
   expect(auditPage(replicas, {text: 'NODE2X'}).entries).toMatchObject([{target: 'node2x', reason: 'bad DIMM'}]);
+});
+
+it("lists a run with the target of its plan and the operator's reason", () => {
+  const drain = {...plan([stage('s')], [step('drain', 'server1', file('/a', ''))]), target: 'node001'};
+  const request = {plan: drain, runId: '1', cluster: 'lab', planHash: '', reason: 'bad DIMM'};
+  const body = auditBody({...request, actor: {user: 'oscar', console: 'web'}}, [], (text) => text);
+  const line = auditLine(null, {...body, epoch: 1, result: 'done', counts: {}, tookMs: 1, stop: null, copies: {}});
+  const {entries} = auditPage([{name: 'server1', text: `${JSON.stringify(line)}\n`}], {});
+  expect(entries).toMatchObject([{target: 'node001', reason: 'bad DIMM'}]);
 });
