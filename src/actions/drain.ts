@@ -39,6 +39,6 @@ export type Drain = {
 type DrainProcedure = {
   readonly stages: readonly Stage[];
   steps(on: HostName, config: ClusterConfig, snapshot: Snapshot): readonly Step[];
-  /** Findings that are shown before the operator confirms the plan. */
+  /** Findings that are shown before the operator confirms the plan. A critical one refuses it. */
   notes?(on: HostName, config: ClusterConfig, snapshot: Snapshot): readonly Finding[];
 };

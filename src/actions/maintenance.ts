@@ -122,6 +122,9 @@ function planLeaveMaintenance(context: ActionContext<MaintenanceInput>, controll
     };
   }
   const procedures = drainsOf(controller).flatMap(({rejoin: back}) => back ?? []);
+  const notes = procedures.toReversed().flatMap((procedure) => procedure.notes?.(input.host, config, snapshot) ?? []);
+  const blockers = notes.filter(({level}) => level === 'critical');
+  if (blockers.length > 0) return {kind: 'refusal', findings: blockers};
   const flag = controller.services.keepalived ? [clearMaintenanceFlagStep('return-vip', input.host)] : [];
   return {
     kind: 'plan',
@@ -135,10 +138,7 @@ function planLeaveMaintenance(context: ActionContext<MaintenanceInput>, controll
         ...redisRebalanceSteps(context, controller),
         ...flag,
       ],
-      notes: [
-        ...procedures.toReversed().flatMap((procedure) => procedure.notes?.(input.host, config, snapshot) ?? []),
-        ...slurmFailbackNotes(context),
-      ],
+      notes: [...notes, ...slurmFailbackNotes(context)],
       mayLose: t('Nothing. Each service catches up with the other controllers before it serves clients again.'),
     }),
   };

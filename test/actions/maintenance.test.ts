@@ -131,6 +131,18 @@ describe('maintenance off', () => {
       ]);
     });
 
+    it('is refused while a reachable controller may be in a Primary component, but was not read', () => {
+      const snapshot = withReadings(half(alone), 'mariadb', {server2: lost('no response within 6.0 s')});
+      expect(codesOf(maintain(snapshot, 'server3', 'off'))).toEqual(['ControllerUnseen@server2']);
+    });
+
+    it('waits for the same sentinels if the probe of one has timed out', () => {
+      const snapshot = withReadings(half(alone), 'redis', {server2: lost('no response within 5.0 s')});
+      expect(planOf(maintain(snapshot, 'server3', 'off')).steps).toEqual(
+        planOf(maintain(half(alone), 'server3', 'off')).steps,
+      );
+    });
+
     it('leaves MariaDB stopped if there is no Primary component, and names the command that starts it', () => {
       const result = maintain(half(running({wsrep_cluster_status: 'non-Primary'})), 'server3', 'off');
       expect(titles(planOf(result), 'return-mariadb')).toEqual(['unmask mariadb']);

@@ -3,12 +3,13 @@
 import type {Finding} from '../../base/core/finding.ts';
 import type {Step} from '../../base/core/plan.ts';
 import {type HostName, majorityOf} from '../../base/core/service.ts';
-import type {Snapshot} from '../../base/core/snapshot.ts';
+import {errorOnReachableHost, type Snapshot} from '../../base/core/snapshot.ts';
 import {t} from '../../base/text/phrases.ts';
 import {type GaleraEvidence, galeraEvidence, isPrimary, isUp} from '../../engine/cluster/galera-bootstrap/evidence.ts';
 import {galeraFinding} from '../../engine/cluster/galera-bootstrap/findings.ts';
 import {acceptsQueries, componentTolerance, galeraSize, isArbitrator} from '../../engine/cluster/mariadb.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
+import {criticalFinding} from '../common-findings.ts';
 import type {Drain, DrainKind, MakeFinding} from '../drain.ts';
 import {check, checkOn, step} from '../step.ts';
 import {stopAndMaskUnitStep, unmaskAndStartUnitStep} from '../unit-steps.ts';
@@ -98,6 +99,11 @@ export function databasePeer(on: HostName, config: ClusterConfig, snapshot: Snap
   const others = evidence.filter(({host}) => host !== on);
   const member = others.find((each) => each.kind === 'seen' && isPrimary(each.facts));
   if (member !== undefined) return {kind: 'member', host: member.host};
+  for (const {host} of others) {
+    const error = errorOnReachableHost(snapshot, 'mariadb', host);
+    if (error !== undefined)
+      return {kind: 'cannot-join', reason: criticalFinding('ControllerUnseen', {why: error.what}, host)};
+  }
   return others.length === 0 ? {kind: 'alone'} : cannotJoin(on, 'ReturnNoPrimary', 'bootstrap-galera');
 }
 

@@ -2,7 +2,7 @@
 
 import type {Stage, Step} from '../../base/core/plan.ts';
 import type {HostName} from '../../base/core/service.ts';
-import type {Snapshot} from '../../base/core/snapshot.ts';
+import {errorOnReachableHost, type Snapshot} from '../../base/core/snapshot.ts';
 import {t} from '../../base/text/phrases.ts';
 import {isLinked} from '../../engine/cluster/redis.ts';
 import {replicationAddressOf} from '../../engine/config/hosts.ts';
@@ -61,7 +61,9 @@ function returnReplica(on: HostName, config: ClusterConfig, snapshot: Snapshot):
       unmaskAndStartUnitStep(stage, on, 'redis-sentinel.service', agrees),
     ];
   }
-  const sentinels = others.filter(({facts}) => facts?.sentinel?.master != null);
+  const sentinels = others.filter(
+    ({host, facts}) => facts?.sentinel?.master != null || errorOnReachableHost(snapshot, 'redis', host) !== undefined,
+  );
   const name = config.redis.sentinel.master_name;
   const address = replicationAddressOf(config, on);
   const sentinelsSeePriorityZero = sentinels.map(({host}) =>

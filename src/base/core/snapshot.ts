@@ -14,7 +14,7 @@ import type {SurveyFacts} from './facts/survey.ts';
 import type {WebFacts} from './facts/web.ts';
 import type {Text} from './message.ts';
 import type {PowerFacts} from './power.ts';
-import {type Instant, notAsked, type Reading} from './reading.ts';
+import {type Instant, notAsked, type ReadError, type Reading} from './reading.ts';
 import type {ResticListing} from './restic-snapshot.ts';
 import {essentialServices, type HostName, managedServices, services, serviceTable} from './service.ts';
 
@@ -92,6 +92,12 @@ export function readingOf<P extends PerHostProbe>(
 ): Reading<PerHostFacts[P]> {
   // A recording from an older build lacks the probes that were added later.
   return snapshot.hosts[probe]?.[host] ?? notAsked;
+}
+
+/** The error of a probe that failed on a reachable host. It says nothing about whether the service is running. */
+export function errorOnReachableHost(snapshot: Snapshot, probe: PerHostProbe, host: HostName): ReadError | undefined {
+  const reading = readingOf(snapshot, probe, host);
+  return reading.kind === 'lost' && readingOf(snapshot, 'reach', host).kind === 'seen' ? reading.error : undefined;
 }
 
 /** A copy of the snapshot with one reading replaced. */
