@@ -3,6 +3,7 @@
 import {afterAll, beforeAll, expect, it} from 'vitest';
 import {cli} from '../lab/support/cli.ts';
 import {type OwnLab, ownLab} from '../lab/support/own-lab.ts';
+import {slurmOn} from '../lab/support/slurm-lease.ts';
 import {installUnderPrefix, prefix} from './support/site-slurm.ts';
 
 const controllers = ['server1', 'server2', 'server3'];
@@ -45,6 +46,17 @@ it('passes test --all', async () => {
 
 it('adds a compute node, which then runs a job', async () => {
   await site.run(`node add node002 --address ${site.net}.202 --like node001`);
+  expect(await asKim('server1', 'timeout 120 srun --nodelist=node002 hostname')).toBe('node002');
+});
+
+it('returns a rebooted node to service although slurmctld crashes before it has saved that', async () => {
+  const active = await slurmOn(site.lab).active();
+  const state = 'sinfo --noheader --nodes=node002 --format=%T';
+  const until = (pattern: string) => `until ${state} | grep -q '${pattern}'; do sleep 0.3; done`;
+  await site.run('slurm-node --nodes node002 --mode reboot --why test', 'node002');
+  await site.on(active, `${until('\\^$')}; ${until('^idle')}; kill -KILL $(pgrep -o -x slurmctld)`);
+  const current = async () => (await site.lab.ssh('node001', state)).stdout.trim();
+  await expect.poll(current, slowly).toBe('idle');
   expect(await asKim('server1', 'timeout 120 srun --nodelist=node002 hostname')).toBe('node002');
 });
 

@@ -54,6 +54,7 @@ import {disableSlurmdStep, noJobsOnLoginNodesSteps} from './deploy-login.ts';
 import {mungeHosts, mungeSituation, mungeSteps} from './deploy-munge.ts';
 import {pamAdopt} from './deploy-pam-adopt.ts';
 import {slurmRefusals} from './deploy-refusals.ts';
+import {registrationSteps} from './deploy-registration.ts';
 import {siteFileSteps} from './deploy-site.ts';
 import {firstController} from './first-controller.ts';
 import {jobServices} from './job-services.ts';
@@ -200,6 +201,7 @@ function fileSteps(snapshot: Snapshot, config: ClusterConfig, nodes: readonly Co
     ...siteFileSteps(stage, host, snapshot, config, names),
     ...configurationSteps(stage, host, paths, texts, names),
     ...names.flatMap((name) => unitSteps(stage, host, snapshot, config, name)),
+    ...(names.includes('slurmd') ? registrationSteps(stage, host, config) : []),
     ...(names.length > 0 ? [reopenLogsStep(stage, host)] : []),
   ];
   return [
