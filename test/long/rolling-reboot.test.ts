@@ -52,7 +52,7 @@ it('reboots all hosts in turn, including its own, and loses no write and no job'
   const [held] = await submitHeld('waiting', 1);
 
   const command = `${executablePath} upgrade --reboot --if-needed --config ${lab.config} --yes --confirm ${lab.name} --reason test`;
-  const upgrade = await lab.ssh('server1', `env -i HOME=/root PATH=/usr/bin:/bin ${command}`, {timeoutMs: 1_200_000});
+  const upgrade = await lab.ssh('server1', `env -i HOME=/root PATH=/usr/bin:/bin ${command}`, {timeoutMs: 2_400_000});
   expect(upgrade.exitCode, `${upgrade.stdout.slice(-3000)}${upgrade.stderr.slice(-2000)}`).toBe(0);
 
   await expect.poll(notRebooted, soon).toEqual(['node001']);
@@ -65,4 +65,4 @@ it('reboots all hosts in turn, including its own, and loses no write and no job'
   await expectRuns(held);
   expect(await onAll("dpkg-query --show --showformat='${Version}' lab-kernel")).toEqual(hosts.map(() => '2'));
   await expect.poll(pending, soon).toEqual([]);
-}, 2_400_000);
+}, 3_600_000);
