@@ -42,7 +42,7 @@ it('a new home gets the default quota, which refuses writes until files are dele
   await expect.poll(findings, soon).toContain('QuotaFilling');
 
   await on(lab, 'server2', 'kill -KILL $(cat /run/gluster/quotad/quotad.pid)');
-  const restarts = () => on(lab, 'server2', 'pgrep -cf gluster/[q]uotad.pid || true');
+  const restarts = () => on(lab, 'server2', 'pgrep -cf quotad/[q]uotad.pid || true');
   await expect.poll(restarts, soon).toBe('1');
   await onNode(`rm ${home}/*`);
   await expect.poll(() => onNode(`echo again | dd of=${home}/new conv=fsync 2>&1 || true`), soon).toContain('6 bytes');
