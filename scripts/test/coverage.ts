@@ -52,7 +52,7 @@ export const coverage: Readonly<Record<string, Coverage>> = {
   'gluster-faults': {minutes: 17, subjects: ['volume']},
   'gluster-repair': {minutes: 13, subjects: ['volume']},
   'gluster-tls': {minutes: 7, subjects: ['hosts'], also: ['volume'], rotation: 'platform'},
-  'healthy-under-load': {minutes: 32, subjects: ['diagnosis', 'health'], rotation: 'load'},
+  'healthy-under-load': {minutes: 17, subjects: ['diagnosis', 'health'], parts: 2, rotation: 'load'},
   'job-services': {minutes: 4, subjects: ['slurm'], also: ['alerts']},
   'ldap-sign-in': {minutes: 3, subjects: ['signIn']},
   lifecycle: {minutes: 7, subjects: ['members', 'backup'], also: ['setup', 'supervisor', 'volume', 'galera']},

@@ -6,6 +6,7 @@ import {acted} from '../lab/support/acts.ts';
 import {statusOf} from '../lab/support/cli.ts';
 import {deployedLab} from '../lab/support/deployed-lab.ts';
 import {on} from '../lab/support/run-on.ts';
+import {casesOfThisPart} from './support/parts.ts';
 
 const minutes = Number(process.env['HPCHA_HEALTHY_MINUTES'] ?? 30) / 2;
 const pollIntervalMs = 15_000;
@@ -32,10 +33,12 @@ beforeAll(async () => {
 });
 afterAll(() => on(lab, 'server1', 'scancel --user=lee'));
 
-it.each([
+const loads = [
   {load: 'few jobs', queueLength: 1, isFull: false},
   {load: 'every CPU allocated and a long queue', queueLength: 500, isFull: true},
-])(
+];
+
+it.each(casesOfThisPart(loads))(
   `status stays ok for ${minutes} minutes with $load`,
   async ({load, queueLength, isFull}) => {
     const name = `load${queueLength}`;
