@@ -18,7 +18,7 @@ export function registrationSteps(stage: string, on: HostName, config: ClusterCo
     step({
       stage,
       on,
-      title: t('enable the registration after a reboot'),
+      title: t('let slurmd register again after a reboot'),
       operation: {kind: 'unit', unit, enabled: true},
     }),
   ];

@@ -174,7 +174,7 @@ describe('the overview of a researcher', () => {
     await on('server1', `runuser -u hana -- sh -c '${write}'`);
     // A controller that measured the directory before this write would report that figure until its next walk.
     const measure = `systemctl stop hpcha-disk-usage; rm -f ${diskUsageFile}; systemctl start hpcha-disk-usage`;
-    await Promise.all(['server1', 'server2', 'server3'].map((host) => on(host, measure)));
+    await Promise.all(controllers.map((host) => on(host, measure)));
     const usage = await researcher.visitor.expect(200, 'GET', '/api/files/usage');
     expect([usage.field('path'), usage.field('incomplete')]).toEqual([home, null]);
     expect(usage.field('bytes')).toBeGreaterThanOrEqual(4 * 2 ** 20);

@@ -72,7 +72,7 @@ export const actionsSlurmPhrases = definePhrases(() => ({
   'Slurm: start the standby controllers': 'Slurm: 대기 컨트롤러 시작',
   'Slurm: compute nodes': 'Slurm: 계산 노드',
   'Slurm: restart slurmdbd if its files changed': 'Slurm: 파일이 변경된 slurmdbd 재시작',
-  'enable the registration after a reboot': '재부팅 후 재등록 활성화',
+  'let slurmd register again after a reboot': '재부팅 후 slurmd 재등록 활성화',
   'enable the slurmdbd watchdog': 'slurmdbd 감시 서비스 활성화',
   'Slurm: restart slurmctld if its files changed': 'Slurm: 파일이 변경된 slurmctld 재시작',
   'Slurm: restart slurmd if its files changed': 'Slurm: 파일이 변경된 slurmd 재시작',
