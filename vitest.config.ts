@@ -30,7 +30,7 @@ export default defineConfig({
   test: {
     // The source code sleeps with node:timers/promises, so fake timers must cover that module too.
     fakeTimers: {fakeNodeBuiltins: true},
-    setupFiles: ['test/support/phrases-as-english.ts'],
+    setupFiles: ['test/support/isolate-mocks.ts', 'test/support/phrases-as-english.ts'],
     projects: [
       {
         extends: true,

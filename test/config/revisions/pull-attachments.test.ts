@@ -2,17 +2,13 @@
 
 import {readFileSync, symlinkSync} from 'node:fs';
 import {join} from 'node:path';
-import {expect, it, vi} from 'vitest';
+import {expect, it} from 'vitest';
 import {pullAttachments} from '../../../src/terminal/cli/config/pull-attachments.ts';
 import {scratchHost} from '../../support/scratch-host.ts';
 
-vi.mock('../../../src/engine/config/revisions/attachments.ts', () => ({
-  readAttachments: async () => [],
-  attachedPaths: ({path}) => [{key: 'file', path}],
-}));
-
 function pull(directory: string, path: string) {
-  return pullAttachments({path}, directory, {base: [], theirs: [{key: 'file', digest: 'd', content: btoa('text')}]});
+  const theirs = [{key: 'web.nginx_include', digest: 'd', content: btoa('text')}];
+  return pullAttachments({slurm: {}, web: {nginx_include: path}}, directory, {base: [], theirs});
 }
 
 it('creates the directories that are missing', async () => {

@@ -110,7 +110,8 @@ describe.runIf(asRoot)('apps', {timeout: 60_000}, () => {
     await expect.poll(() => second.end, soon).toBe('closed');
 
     expect(await start('oper', 'terminal')).toEqual(refusal('sessions-too-many'));
-    expect(await call('bob', 'DELETE', `sessions/${id}`)).toEqual(refusal('session-unknown'));
+    const byBob = await call('bob', 'DELETE', `sessions/${id}`);
+    expect(byBob, site.helper.journal()).toEqual(refusal('session-unknown'));
     const foreign = await signToken(makeTestKey(), {
       unix: 'oper',
       role: 'operator',
