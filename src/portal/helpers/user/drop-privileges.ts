@@ -2,6 +2,7 @@
 
 import {readdirSync, readFileSync} from 'node:fs';
 import {HpchaError} from '../../../base/core/error.ts';
+import {systemCode} from '../../../base/core/system-code.ts';
 import {safeFolder, type UnixAccount} from './unix-account.ts';
 
 /** The default of useradd(8) and login(1), which lets the group read. */
@@ -34,7 +35,8 @@ function failed(what: string): HpchaError {
  */
 function checkDropped(account: UnixAccount): void {
   for (const thread of readdirSync('/proc/self/task')) {
-    const status = readFileSync(`/proc/self/task/${thread}/status`, 'utf8');
+    const status = statusOf(thread);
+    if (status === null) continue;
     const ids = (field: string): readonly string[] =>
       new RegExp(`^${field}:\\s+(.*)$`, 'm').exec(status)?.[1]?.split(/\s+/) ?? [];
     const all = (field: string, value: number): boolean =>
@@ -49,6 +51,16 @@ function checkDropped(account: UnixAccount): void {
     if (ids('Groups').includes('0')) throw failed('a thread kept the group of root');
   }
   if (canBecomeRoot()) throw failed('root privileges could be regained');
+}
+
+/** Returns null if the thread has ended since it was listed. */
+function statusOf(thread: string): string | null {
+  try {
+    return readFileSync(`/proc/self/task/${thread}/status`, 'utf8');
+  } catch (thrown) {
+    if (['ENOENT', 'ESRCH'].includes(systemCode(thrown) ?? '')) return null;
+    throw thrown;
+  }
 }
 
 function canBecomeRoot(): boolean {
