@@ -3,14 +3,15 @@
 import {randomBytes} from 'node:crypto';
 import {secretsDirectory, account as serviceAccount} from '../../actions/web/paths.ts';
 import {HpchaError} from '../../base/core/error.ts';
+import {usesPlaceholder} from '../../base/core/web/alert-template.ts';
 import {runProcess} from '../../base/system/run-process.ts';
 import {alertText} from '../../base/text/incidents.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {localController, publicConfig} from '../../engine/transport/this-controller.ts';
 import type {AppDeps} from '../app/web-app.ts';
 import {configureOutgoing} from '../outgoing.ts';
-import {loadWebSettings, readCredentialsFrom, settingsPath} from '../settings.ts';
-import type {Alert} from './alert.ts';
+import {ifGiven, loadWebSettings, readCredentialsFrom, settingsPath} from '../settings.ts';
+import type {Alert, Channel, Delivery} from './alert.ts';
 import {sendAlert} from './channels.ts';
 import type {CommandOptions} from './command.ts';
 
@@ -58,15 +59,20 @@ export async function testChannels(
     subject: `[${cluster.name}] ${text}`,
     text,
   };
-  const failures = await Promise.all(
-    channels.map((_, index) =>
+  const test = async ({type}: Channel, index: number): Promise<string | undefined> => {
+    const send = (state: Alert['state']): Promise<Delivery> =>
       sendAlert(
         {channels, index, credential},
-        {...alert, id: randomBytes(16).toString('hex')},
+        {...alert, state, id: randomBytes(16).toString('hex')},
         {responseTimeoutMs, ...(account && {account})},
-      ).then(({refused}) => refused?.reason, String),
-    ),
-  );
+      );
+    const {refused} = await send('test');
+    // A service such as PagerDuty keeps an alert open until it is resolved.
+    const body = type === 'webhook' ? await ifGiven(credential(`alert_${index}_body`)) : undefined;
+    if (body !== undefined && usesPlaceholder(body.reveal(), 'action')) await send('resolved');
+    return refused?.reason;
+  };
+  const failures = await Promise.all(channels.map((channel, index) => test(channel, index).catch(String)));
   for (const [index, failure] of failures.entries())
     report(`alerts.channels[${index}] ${channels[index]?.type}: ${failure ?? 'ok'}\n`);
   return failures.every((failure) => failure === undefined) ? 0 : 1;

@@ -132,6 +132,17 @@ describe('headers and a body template', () => {
     expect(JSON.stringify(requests)).not.toContain('hidden');
   });
 
+  it.each([
+    ['{{action}}', ['trigger', 'resolve']],
+    ['{{state}}', ['test']],
+  ])('with %s receive %j from test-alerts, so that no test alert stays open', async (event, expected) => {
+    const {origin, requests} = await httpServer();
+    const channels = [{type: 'webhook', url: origin, body: {event}}];
+    const {config, credential} = deployed(configOf(3, {alerts: {channels}}), temporaryDirectory());
+    expect(await testChannels(config, {host: 'server1', credential, report: () => undefined})).toBe(0);
+    expect(requests.map(({body}) => JSON.parse(body).event)).toEqual(expected);
+  });
+
   it('replace a standard header, whatever its case', async () => {
     const {origin, requests} = await httpServer();
     await sendThrough({type: 'webhook', url: origin, headers: {'Content-Type': 'application/x+json'}});

@@ -33,6 +33,10 @@ export function unknownPlaceholders(template: string): readonly string[] {
     .map(([whole]) => whole);
 }
 
+export function usesPlaceholder(template: string, wanted: (typeof placeholderNames)[number]): boolean {
+  return [...template.matchAll(placeholder)].some(([, name]) => name === wanted);
+}
+
 /** Both the template and the result are JSON. */
 export function fillTemplate(template: string, values: PlaceholderValues): string {
   const byName = new Map(Object.entries(values));
