@@ -4,6 +4,7 @@ import {readFileSync} from 'node:fs';
 import {join} from 'node:path';
 import type {Lab} from '../../src/lab/handle.ts';
 import {runOnHost} from '../run-on-host.ts';
+import {failoverMs} from './slurm-failover.ts';
 import {line, measureInterleaved, row} from './table.ts';
 
 export const reference = 'SLURM_CONF=/var/tmp/reference/slurm.conf';
@@ -18,6 +19,9 @@ const longQueues = [
   {jobs: 10_000, times: 15},
   {jobs: 100_000, times: 100},
 ];
+
+/** A failover may take this much longer than the reference needs to load the same queue. */
+const failoverMarginMs = 6000;
 
 /** Returns the controller of the active slurmctld, on which the reference runs too. */
 export async function startReference(lab: Lab): Promise<string> {
@@ -45,6 +49,8 @@ export async function slurmFigures(lab: Lab, maxJobs: number): Promise<void> {
     await compare('the same with 16 submitters', 2, submit, 96, 16);
     for (const query of ['squeue', 'sinfo']) await compare(`${query} with 1,000 jobs`, 1.1, query, 30);
     const capacity = Number(/^MaxJobCount\s*= (\d+)/m.exec(await on('scontrol show config; true'))?.[1]);
+    const hasLargeJobs = Math.min(maxJobs, capacity) < 100_000;
+    const filler = hasLargeJobs ? `LARGE=$(head -c 75000 /dev/urandom | base64) ${submit}` : submit;
     for (const {jobs, times} of longQueues) {
       const what = `one sbatch with ${jobs.toLocaleString('en')} jobs`;
       if (jobs > Math.min(maxJobs, capacity)) {
@@ -54,11 +60,25 @@ export async function slurmFigures(lab: Lab, maxJobs: number): Promise<void> {
       for (const prefix of ['', `export ${reference}; `]) {
         // Slurm also counts the jobs that have just ended, and the measurement adds 100.
         const queued = Number(await on(`${prefix}squeue -h -t all -o %i | wc -l`));
-        await on(prefix + repeated(submit, jobs - 300 - queued, 100));
+        await on(prefix + repeated(filler, jobs - 300 - queued, 100));
       }
       await compare(what, times, submit, 20);
     }
+    await on(
+      'systemctl kill --signal=TERM reference-slurmctld; while systemctl -q is-active reference-slurmctld; do sleep 0.1; done',
+    );
+    const load = `export ${reference}; start=$(date +%s%3N); systemd-run -q --collect -u reference-slurmctld -E SLURM_CONF /usr/sbin/slurmctld -D
+      until scontrol show partition >/dev/null 2>&1; do :; done; echo $(($(date +%s%3N) - start))`;
+    const baseline = Number(await on(load));
+    const what = `a failover with that queue of ${hasLargeJobs ? 'jobs of 100 kB' : 'small jobs'}`;
+    row({
+      what,
+      value: await failoverMs(lab, host),
+      unit: 'ms',
+      baseline,
+      most: baseline + failoverMarginMs,
+    });
   } finally {
-    await on('scancel --name=bench; systemctl stop reference-slurmctld; rm -rf /var/tmp/reference');
+    await on('systemctl stop reference-slurmctld; rm -rf /var/tmp/reference; scancel --name=bench');
   }
 }
