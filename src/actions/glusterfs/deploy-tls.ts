@@ -3,6 +3,7 @@
 import type {Finding} from '../../base/core/finding.ts';
 import type {Step} from '../../base/core/plan.ts';
 import {readingValue} from '../../base/core/reading.ts';
+import type {SecretRef} from '../../base/core/secret.ts';
 import type {Snapshot} from '../../base/core/snapshot.ts';
 import {t} from '../../base/text/phrases.ts';
 import {replicationAddress} from '../../engine/config/networks.ts';
@@ -35,6 +36,21 @@ export function tlsRefusals(snapshot: Snapshot, config: ClusterConfig): readonly
  * Each host issues its own certificate, so each has the CA's key. That gives its root nothing more, because Gluster
  * grants every valid certificate the same access.
  */
+export function certificateSteps(
+  stage: string,
+  host: ControllerConfig | ComputeNodeConfig,
+  authority: SecretRef,
+): readonly Step[] {
+  const on = host.hostname;
+  const certificate = {directory: glusterTlsDirectory, address: replicationAddress(host), group: 'root'};
+  return [
+    packageStep(stage, on, ['openssl']),
+    directoryStep(stage, on, glusterTlsDirectory, '0700'),
+    writeStep(stage, on, caPath, [authority, '\n'], [], '0600'),
+    step({stage, on, title: t("issue Gluster's certificate"), operation: issueHostCertificate(certificate, caPath)}),
+  ];
+}
+
 export function tlsSteps(
   stage: string,
   host: ControllerConfig | ComputeNodeConfig,
@@ -43,15 +59,8 @@ export function tlsSteps(
   const {tls, mount_point} = config.storage.gluster;
   if (tls === undefined) return [];
   const on = host.hostname;
-  const certificate = {directory: glusterTlsDirectory, address: replicationAddress(host), group: 'root'};
-  const certificateSteps = [
-    packageStep(stage, on, ['openssl']),
-    directoryStep(stage, on, glusterTlsDirectory, '0700'),
-    writeStep(stage, on, caPath, [glusterCa, '\n'], [], '0600'),
-    step({stage, on, title: t("issue Gluster's certificate"), operation: issueHostCertificate(certificate, caPath)}),
-  ];
   return [
-    ...(tls ? certificateSteps : []),
+    ...(tls ? certificateSteps(stage, host, glusterCa) : []),
     step({
       stage,
       on,

@@ -6,6 +6,7 @@ import {backupRotation} from './backup.ts';
 import {catchUpRotation} from './catch-up.ts';
 import {databaseRotation} from './database.ts';
 import {galeraCaRotation} from './galera-ca.ts';
+import {glusterCaRotation} from './gluster-ca.ts';
 import {vipSshRotation, webCaRotation} from './identities.ts';
 import {monitorRotation} from './monitor.ts';
 import {mungeRotation} from './munge.ts';
@@ -25,6 +26,7 @@ export const rotations: ReadonlyMap<string, Rotation> = new Map([
   ['web-ca', webCaRotation],
   ['slurm-ca', slurmCaRotation],
   ['galera-ca', galeraCaRotation],
+  ['gluster-ca', glusterCaRotation],
   ['vip-ssh', vipSshRotation],
   ['catch-up', catchUpRotation],
   ['backup', backupRotation],

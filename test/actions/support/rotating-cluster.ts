@@ -12,6 +12,13 @@ export const configWithAllSecrets = configWith(3, {
   web: {apps: {domain: 'apps.site.test'}},
 });
 
+/** `setup` refuses to turn Gluster's TLS on in a serving cluster, so only its own rotation has it. */
+export function configToRotate(secret: string) {
+  const {storage} = configWithAllSecrets;
+  const withTls = {...configWithAllSecrets, storage: {...storage, gluster: {...storage.gluster, tls: true}}};
+  return secret === 'gluster-ca' ? withTls : configWithAllSecrets;
+}
+
 export function withRunningUnits(snapshot = servingCluster(), stopped = '') {
   const units = ['mariadb', 'redis-server', 'slurmctld', 'keepalived', 'nginx'].map((name) =>
     unit(`${name}.service`, name === stopped ? 'inactive' : 'active'),
@@ -23,6 +30,6 @@ export function withRunningUnits(snapshot = servingCluster(), stopped = '') {
   );
 }
 
-export function planRotation(secret: string, snapshot = withRunningUnits(), config = configWithAllSecrets) {
+export function planRotation(secret: string, snapshot = withRunningUnits(), config = configToRotate(secret)) {
   return plannerOf('rotate').plan({config, snapshot, input: {secret}, overrides: ['RotationUnfinished']});
 }

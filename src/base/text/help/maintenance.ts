@@ -112,8 +112,8 @@ export const maintenanceHelp: HelpTable = {
     },
     inputs: {
       secret: {
-        en: 'database, redis, monitor, munge, web, second-factor, web-ca, slurm-ca, galera-ca, vip-ssh, catch-up or backup',
-        ko: 'database, redis, monitor, munge, web, second-factor, web-ca, slurm-ca, galera-ca, vip-ssh, catch-up, backup 중 하나',
+        en: 'database, redis, monitor, munge, web, second-factor, web-ca, slurm-ca, galera-ca, gluster-ca, vip-ssh, catch-up or backup',
+        ko: 'database, redis, monitor, munge, web, second-factor, web-ca, slurm-ca, galera-ca, gluster-ca, vip-ssh, catch-up, backup 중 하나',
       },
       '--from-config': {
         en: 'apply the passwords that you have set in the configuration, instead of generating them',

@@ -14,6 +14,10 @@ export const actionsRotatePhrases = definePhrases(() => ({
   'replace the value in {path}': '{path}의 값 교체',
   'Every portal user must sign in again, and requests can fail until the last controller has been restarted. Jobs and app sessions keep running.':
     '모든 포털 사용자가 다시 로그인해야 하며, 마지막 컨트롤러가 재시작될 때까지 요청이 실패할 수 있습니다. 작업과 앱 세션은 계속 실행됩니다.',
+  'Nothing. The volume stays stopped until you run hpcha-tui start.':
+    '없음. hpcha-tui start를 실행할 때까지 볼륨은 중지된 상태입니다.',
+  'check that the volume is stopped': '볼륨이 중지되었는지 확인',
+  'stop the processes that have the old certificate': '이전 인증서를 사용하는 프로세스 중지',
   'restart the web services with the new values': '새 값으로 웹 서비스 재시작',
   'MariaDB: accept the old and the new password': 'MariaDB: 이전 비밀번호와 새 비밀번호 모두 허용',
   'MariaDB: remove the old password': 'MariaDB: 이전 비밀번호 제거',
