@@ -26,11 +26,12 @@ mkdir -p "$copy/conf.d"
 cp "$work/site" "$copy${site#"$etc"}"
 cp "$work/include" "$copy${include#"$etc"}"
 find "$copy" -type f -exec sed -i "s|$etc/|$copy/|g" {} +
-if [ ! -s "$tls/server.crt" ]; then
+for name in server internal; do
+  [ ! -s "$tls/$name.crt" ] || continue
   openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=trial \
-    -keyout "$work/server.key" -out "$work/server.crt" 2>"$work/errors" || { cat "$work/errors" >&2; exit 1; }
-  find "$copy" -type f -exec sed -i "s|$tls/server\.|$work/server.|g" {} +
-fi
+    -keyout "$work/$name.key" -out "$work/$name.crt" 2>"$work/errors" || { cat "$work/errors" >&2; exit 1; }
+  find "$copy" -type f -exec sed -i "s|$tls/$name\.|$work/$name.|g" {} +
+done
 
 nginx -t -q -c "$copy/nginx.conf" 2>"$work/errors" && exit 0
 if grep -qE "$later_errors" "$work/errors"; then

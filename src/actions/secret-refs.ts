@@ -43,6 +43,7 @@ export function redisPassword(config: ClusterConfig, form?: SecretForm): SecretR
 }
 
 export const galeraCa = ref('generated.galera_ca');
+export const galeraCaCertificate = ref(galeraCa.secret, 'certificate');
 export const galeraRecoveryKey = ref('generated.galera_recovery');
 export const glusterCa = ref('generated.gluster_ca');
 export const mungeKey = ref('generated.munge');
@@ -57,6 +58,8 @@ export const vipHostKey = ref('generated.vip_ssh');
 export const webClusterKey = ref('generated.web_cluster');
 /** The key with which the root helpers of the portal authenticate each other. */
 export const webPeerKey = ref('generated.web_peer');
+/** The key and certificate with which the web services respond to other controllers. */
+export const webInternalTls = ref('generated.web_internal_tls');
 
 /** Encrypts the users' TOTP keys in auth_db. */
 export const secondFactorKey: SecretRef = {secret: 'generated.web_second_factor'};

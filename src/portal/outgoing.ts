@@ -40,7 +40,7 @@ export async function trustCertificates(caFile: string | undefined): Promise<voi
   }
 }
 
-async function certificatesIn(file: string): Promise<readonly string[]> {
+export async function certificatesIn(file: string): Promise<readonly string[]> {
   try {
     const text = await readFile(file, 'utf8');
     // A file without any PEM block is parsed as a whole, which fails with OpenSSL's reason.

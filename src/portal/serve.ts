@@ -49,7 +49,7 @@ export async function serve(loaders: ServiceLoaders, name: string, settingsFile:
   });
   try {
     const app = await buildApp(service, settings, deps, register);
-    const {stop} = await listenOn(app, settings.listen, service.port);
+    const {stop} = await listenOn(app, settings.listen, service.port, await credential('internal_tls'));
     log('info', 'listening', {addresses: settings.listen, port: service.port});
     await aborted(io.signal);
     log('info', 'stopping');

@@ -10,14 +10,19 @@ import {generatedSecretNames} from '../../src/engine/runner/generated-secrets.ts
 import {scratchHost} from '../support/scratch-host.ts';
 import {bareSnapshot, codesOf, lost, planOf, withReadings} from './support/cluster.ts';
 import {legacyContext} from './support/legacy-cluster.ts';
-import {configWithAllSecrets as config, planRotation, withRunningUnits} from './support/rotating-cluster.ts';
+import {
+  configWithAllSecrets as config,
+  configToRotate,
+  planRotation,
+  withRunningUnits,
+} from './support/rotating-cluster.ts';
 import {configWith, servingCluster, withThirdDead} from './support/serving-cluster.ts';
 
 const names = [...rotations.keys()];
 const stagesOf = (...asked: Parameters<typeof planRotation>) =>
   planOf(planRotation(...asked)).stages.map(({id}) => id.replace('rotate-', ''));
-const planSetup = (snapshot, overrides = []) =>
-  plannerOf('phases').plan({config, snapshot, input: {from: 0, to: 7}, overrides});
+const planSetup = (snapshot, overrides = [], own = config) =>
+  plannerOf('phases').plan({config: own, snapshot, input: {from: 0, to: 7}, overrides});
 const unfinished = (secret: string) => withRunningUnits(servingCluster({underWay: [`rotate_${secret}`]}));
 
 it.each([
@@ -33,9 +38,9 @@ it.each([
 it.each(names)('%s: every file in which setup puts the secret is changed on the same hosts', (name) => {
   const secrets = rotations
     .get(name)
-    .secrets(config)
+    .secrets(configToRotate(name))
     .map(({secret}) => secret);
-  const holders = planOf(planSetup(bareSnapshot(config))).steps.flatMap((step) =>
+  const holders = planOf(planSetup(bareSnapshot(config), [], configToRotate(name))).steps.flatMap((step) =>
     filesWrittenBy(step)
       .filter(({content}) => secretsIn(content).some((secret) => secrets.includes(secret)))
       .map(({path}) => `${step.on}:${path}`),
@@ -54,14 +59,17 @@ it.each(names)('%s: needs no old value, which may differ between the controllers
 
 it('galera-ca: the servers are restarted at the end, because a reload keeps the old CA trusted', () => {
   expect(stagesOf('galera-ca').join(' ')).toBe(
-    'galera-ca-check begin galera-ca-trust galera-ca-issue galera-ca-retire galera-ca-restart store clean finished',
+    'galera-ca-check begin galera-ca-portal-both galera-ca-trust galera-ca-issue galera-ca-retire galera-ca-restart ' +
+      'galera-ca-portal-new store clean finished',
   );
 });
 
 it('galera-ca: a resumed rotation waits for no controller that is down', () => {
   const snapshot = withReadings(unfinished('galera-ca'), 'survey', {server3: lost('off')});
   const {steps} = planOf(planRotation('galera-ca', snapshot));
-  expect(steps.filter(({operation}) => operation.kind === 'restart').map(({on}) => on)).toEqual(['server2', 'server1']);
+  expect(
+    steps.filter(({stage, operation}) => stage.endsWith('-restart') && operation.kind === 'restart').map(({on}) => on),
+  ).toEqual(['server2', 'server1']);
   expect(JSON.stringify(steps)).not.toMatch(/server3|galera-size/);
 });
 

@@ -2,7 +2,8 @@
 
 import {describe, expect, it} from 'vitest';
 import {plannerOf} from '../../src/actions/registry.ts';
-import {bareSnapshot, codesOf, planOf} from './support/cluster.ts';
+import {unitFiles} from '../../src/actions/web/deploy-units.ts';
+import {bareSnapshot, codesOf, configOf, planOf} from './support/cluster.ts';
 import {nas, onSiteStorage, withStateAt} from './support/site-storage.ts';
 
 const setup = (config) =>
@@ -43,11 +44,11 @@ describe('setup', () => {
     expect(codesOf(setup(onSiteStorage(3, {slurm_state: '/nas'})))).toEqual(['SlurmStateIsMountPoint@cluster']);
   });
 
-  it("lets the portal's helper write to homes that are mounted on /home", () => {
-    const mounts = [nas, {...nas, path: '/home'}];
-    const files = planOf(setup(onSiteStorage(1, {mounts, homes: '/home'}))).steps.flatMap(
-      ({operation}) => operation.files ?? [],
-    );
+  it.each([
+    ["the site's storage", onSiteStorage(1, {mounts: [nas, {...nas, path: '/home'}], homes: '/home'})],
+    ['the volume', configOf(1, {storage: {gluster: {mount_point: '/home'}, homes: '/home'}})],
+  ])("lets the portal's helper write to homes if %s is mounted on /home", (_name, config) => {
+    const files = unitFiles(config, config.nodes.controllers[0]);
     const unit = files.find(({path}) => path.endsWith('hpcha-as@.service')).content.join('');
     expect(unit.match(/^(ReadWritePaths|ProtectHome)=.*/gm)).toEqual(['ReadWritePaths=-/home']);
   });

@@ -19,7 +19,14 @@ import {memorySessions} from '../portal/support/memory-stores.ts';
 import {makeTestKey, testSettings} from '../portal/support/test-service.ts';
 
 const port = 18_933;
-const address = {hosts: ['127.0.0.1'], port, database: 'old_auth', user: 'root', password: new Secret('unchecked')};
+const address = {
+  hosts: ['127.0.0.1'],
+  port,
+  database: 'old_auth',
+  user: 'root',
+  password: new Secret('unchecked'),
+  authorities: [],
+};
 const open = () => openGalera(address, () => undefined, Date.now);
 const [galera, peer] = [open(), open()];
 const [users, factors] = [sqlUserStore(galera), sqlSecondFactors(galera)];

@@ -5,8 +5,13 @@ import {connect} from 'node:net';
 import {afterEach, describe, expect, it} from 'vitest';
 import * as z from 'zod';
 import {HpchaError} from '../../src/base/core/error.ts';
+import {Secret} from '../../src/base/core/secret.ts';
+import {httpRequest} from '../../src/base/system/http-request.ts';
+import {createInternalCertificate} from '../../src/engine/runner/internal-certificate.ts';
+import {internalAgent} from '../../src/portal/app/internal-tls.ts';
 import {listenOn} from '../../src/portal/app/listen.ts';
 import type {RegisterService} from '../../src/portal/app/web-app.ts';
+import {agent, identity} from './support/internal-tls.ts';
 import {makeTestService, type TestService} from './support/test-service.ts';
 
 const register: RegisterService = async (app, {health}) => {
@@ -45,7 +50,7 @@ afterEach(async () => {
 
 async function listening(): Promise<number> {
   service = await makeTestService(register);
-  ({stop} = await listenOn(service.app, ['127.0.0.1', '127.0.0.2'], 0));
+  ({stop} = await listenOn(service.app, ['127.0.0.1', '127.0.0.2'], 0, identity));
   return (service.app.server.address() as AddressInfo).port;
 }
 
@@ -218,12 +223,15 @@ describe('a connection', () => {
     expect(performance.now() - begin).toBeLessThan(15_000);
   });
 
-  it('is accepted on every address of the settings', async () => {
+  it('is accepted on the loopback address, and on the other one only with TLS', async () => {
     service = await makeTestService(register);
-    ({stop} = await listenOn(service.app, ['127.0.0.1', '127.0.0.2'], 5999));
-    for (const host of ['127.0.0.1', '127.0.0.2']) {
-      expect((await fetch(`http://${host}:5999/healthz`)).status).toBe(200);
-    }
+    ({stop} = await listenOn(service.app, ['127.0.0.1', '127.0.0.2'], 5999, identity));
+    const fromPeer = (trusting) => httpRequest('https://127.0.0.2:5999/healthz', {agent: trusting, timeoutMs: 5000});
+    expect((await fetch('http://127.0.0.1:5999/healthz')).status).toBe(200);
+    expect((await fromPeer(agent)).status).toBe(200);
+    await expect(fetch('http://127.0.0.2:5999/healthz')).rejects.toThrow();
+    const ofOtherCluster = internalAgent(new Secret(await createInternalCertificate()));
+    await expect(fromPeer(ofOtherCluster)).rejects.toThrow(/self-signed/);
     await expect(fetch('http://127.0.0.3:5999/healthz')).rejects.toThrow();
   });
 
@@ -243,7 +251,7 @@ describe('a connection', () => {
 
   it('to an address that is not there is a fault of the settings that names the port', async () => {
     service = await makeTestService(register);
-    await expect(listenOn(service.app, ['127.0.0.1', '192.0.2.1'], 5998)).rejects.toMatchObject({
+    await expect(listenOn(service.app, ['127.0.0.1', '192.0.2.1'], 5998, identity)).rejects.toMatchObject({
       code: 'config',
       where: 'port 5998',
     });

@@ -21,7 +21,7 @@ function portOf(server: {address: () => unknown}): number {
 }
 
 function galeraAt(port: number, heard: string[]) {
-  const about = {database: 'auth_db', user: 'auth', password: new Secret('x')};
+  const about = {database: 'auth_db', user: 'auth', password: new Secret('x'), authorities: []};
   const log = (_level: string, event: string): void => void heard.push(event);
   const galera = openGalera({hosts: ['127.0.0.1'], port, ...about}, log, Date.now);
   closing.push(() => void galera.end());

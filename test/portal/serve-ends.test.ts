@@ -7,6 +7,7 @@ import {createServer} from 'node:net';
 import {tmpdir} from 'node:os';
 import {join, resolve} from 'node:path';
 import {expect, it, onTestFinished} from 'vitest';
+import {identity} from './support/internal-tls.ts';
 
 const address = '127.0.0.93';
 const filesPort = 5002;
@@ -34,6 +35,7 @@ async function serveOnTakenPort(more: object = {}) {
   };
   writeFileSync(join(folder, 'web.json'), JSON.stringify(settings));
   writeFileSync(join(folder, 'redis'), 'password');
+  writeFileSync(join(folder, 'internal_tls'), identity.reveal());
   const main = resolve(import.meta.dirname, '../../src/main.ts');
   const words = ['serve', 'files', '--settings', join(folder, 'web.json'), '--credentials', folder];
   const service = spawn(process.execPath, [main, ...words], {stdio: ['ignore', 'pipe', 'pipe']});

@@ -4,7 +4,12 @@ import {candidateDirectory, galeraNice, heldFile} from '../../base/core/galera-r
 import type {Step} from '../../base/core/plan.ts';
 import type {HostName} from '../../base/core/service.ts';
 import type {Snapshot} from '../../base/core/snapshot.ts';
-import {mariadbDefaultsFile, serverSettingsFile} from '../../base/core/written-files.ts';
+import {
+  clientTlsSettingsFile,
+  galeraTlsDirectory,
+  mariadbDefaultsFile,
+  serverSettingsFile,
+} from '../../base/core/written-files.ts';
 import {t} from '../../base/text/phrases.ts';
 import {type GaleraEvidence, isStandalone, isUp} from '../../engine/cluster/galera-bootstrap/evidence.ts';
 import {galeraName} from '../../engine/cluster/galera-name.ts';
@@ -12,6 +17,7 @@ import {controllersWith} from '../../engine/config/hosts.ts';
 import {replicationAddress} from '../../engine/config/networks.ts';
 import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {idempotentProgram, shellProgram} from '../command-operations.ts';
+import {writeStep} from '../file-steps.ts';
 import {packageStep} from '../package-step.ts';
 import {allHostsSupport, distributionOn, surveyOf} from '../platform.ts';
 import {render} from '../render.ts';
@@ -55,6 +61,13 @@ export function serverSteps(
       ? []
       : facts.bootstrapLeftovers.flatMap((leftover) => removeLeftoverSteps(stage, on, leftover))),
     ...certificateSteps(stage, controller, marks),
+    writeStep(
+      stage,
+      on,
+      clientTlsSettingsFile,
+      render('mariadb/client-tls.cnf', {directory: galeraTlsDirectory}),
+      marks,
+    ),
     step({
       stage,
       on,

@@ -8,7 +8,7 @@ import {generatedSecretPath} from '../../base/core/secret.ts';
 import {galeraTlsDirectory} from '../../base/core/written-files.ts';
 import {t} from '../../base/text/phrases.ts';
 import {arbitratorOf} from '../../engine/cluster/mariadb.ts';
-import {controllersWith} from '../../engine/config/hosts.ts';
+import {controllersWith, observersOf} from '../../engine/config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {idempotentProgram, shellProgram, verifyCommand, waitOnly} from '../command-operations.ts';
 import {hostnames} from '../hostnames.ts';
@@ -21,9 +21,14 @@ import {certificateOf} from '../mariadb/tls.ts';
 import {type HostStep, inSequence, type PlanFragment, stageFragment, unassignedStage} from '../plan-fragment.ts';
 import {galeraCa} from '../secret-refs.ts';
 import {check} from '../step.ts';
+import {servicesMark} from '../web/deploy-files.ts';
+import {restartSteps as restartWebServices} from '../web/deploy-units.ts';
+import {secretsDirectory} from '../web/paths.ts';
 import {newValue, type Rotation, type RotationContext} from './rotation.ts';
+import {switchWebServices} from './web.ts';
 
 const newCaPath = generatedSecretPath(newValue(galeraCa).secret);
+const portalCaPath = `${secretsDirectory}/db_ca`;
 
 function memberSteps(member: ControllerConfig, title: Text, operation: ExecOperation): readonly HostStep[] {
   const on = member.hostname;
@@ -84,6 +89,23 @@ function restartServers({config, wholeConfig, isResumed}: RotationContext): Plan
   return stageFragment('rotate-galera-ca-restart', title, steps, {mode: 'rolling'});
 }
 
+/** A server presents its old certificate to SQL clients until it restarts, so the portal trusts both CAs until then. */
+function portalTrustsBoth(config: ClusterConfig): PlanFragment {
+  const title = t('trust the old and the new CA');
+  const operation = {...idempotentProgram('rotate/trust-ca', 'apply', newCaPath, portalCaPath), marks: [servicesMark]};
+  const steps = observersOf(config).flatMap((controller) => [
+    {on: controller.hostname, title, operation},
+    ...restartWebServices(unassignedStage, controller),
+  ]);
+  return stageFragment('rotate-galera-ca-portal-both', title, steps, {mode: 'rolling'});
+}
+
+function portalTrustsNew(config: ClusterConfig): PlanFragment {
+  const steps = config.nodes.controllers.flatMap((controller) => switchWebServices(config, controller, [galeraCa]));
+  const title = t('restart the web services with the new values');
+  return stageFragment('rotate-galera-ca-portal-new', title, steps, {mode: 'rolling'});
+}
+
 export const galeraCaRotation: Rotation = {
   secrets: (config) => (servers(config).length > 0 ? [galeraCa] : []),
   services: ['mariadb'],
@@ -110,6 +132,7 @@ export const galeraCaRotation: Rotation = {
         {mode: 'rolling'},
       );
     return inSequence(
+      portalTrustsBoth(config),
       pass('trust', t('trust the old and the new CA'), () =>
         idempotentProgram('rotate/trust-ca', 'apply', newCaPath, `${galeraTlsDirectory}/ca.crt`),
       ),
@@ -118,6 +141,7 @@ export const galeraCaRotation: Rotation = {
       ),
       pass('retire', t('stop trusting the old CA'), (member) => issueHostCertificate(certificateOf(member), newCaPath)),
       restartServers(context),
+      portalTrustsNew(config),
     );
   },
 };

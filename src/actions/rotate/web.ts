@@ -1,12 +1,14 @@
 // Rotates the portal's own keys, and gives the web services a new password of another service.
 
 import type {SecretRef} from '../../base/core/secret.ts';
+import type {HostName} from '../../base/core/service.ts';
 import {t} from '../../base/text/phrases.ts';
 import {observersOf} from '../../engine/config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.ts';
 import {type HostStep, stageFragment, unassignedStage} from '../plan-fragment.ts';
-import {sessionSecret, tokenSecret, webClusterKey, webPeerKey} from '../secret-refs.ts';
+import {sessionSecret, tokenSecret, webClusterKey, webInternalTls, webPeerKey} from '../secret-refs.ts';
 import {secretFiles, servicesMark} from '../web/deploy-files.ts';
+import {internalCertificateFile, proxyRestarts} from '../web/deploy-proxy.ts';
 import {restartSteps} from '../web/deploy-units.ts';
 import {settingsDirectory} from '../web/paths.ts';
 import {newValue, type Rotation, replaceLine, writeNewValues} from './rotation.ts';
@@ -24,13 +26,17 @@ export function switchWebServices(
   ];
 }
 
+function switchProxy(on: HostName): readonly HostStep[] {
+  return [...writeNewValues(on, [internalCertificateFile], [webInternalTls]), ...proxyRestarts(unassignedStage, on)];
+}
+
 function publicTokenKey(config: ClusterConfig): SecretRef {
   return tokenSecret(config, `token-key/${config.cluster.name}`);
 }
 
 function webKeys(config: ClusterConfig): readonly SecretRef[] {
   if (observersOf(config).length === 0) return [];
-  return [publicTokenKey(config), sessionSecret(config), webClusterKey, webPeerKey];
+  return [publicTokenKey(config), sessionSecret(config), webClusterKey, webPeerKey, webInternalTls];
 }
 
 export const webRotation: Rotation = {
@@ -52,6 +58,7 @@ export const webRotation: Rotation = {
           mark: servicesMark,
         }),
         ...switchWebServices(config, controller, webKeys(config)),
+        ...(controller.services.web ? switchProxy(controller.hostname) : []),
       ]),
       {mode: 'rolling'},
     ),

@@ -5,7 +5,7 @@ import {adoptionDirectory} from '../../base/core/facts/inventory.ts';
 import {appliedRevisionFile, backlogFile, revisionsDirectory} from '../../base/core/revisions.ts';
 import {generatedSecretsDirectory} from '../../base/core/secret.ts';
 import {userCheckStateDirectory} from '../../base/core/user-check-settings.ts';
-import {galeraTlsDirectory, lastWrittenDirectory} from '../../base/core/written-files.ts';
+import {clientTlsSettingsFile, galeraTlsDirectory, lastWrittenDirectory} from '../../base/core/written-files.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {firstInstance, secondInstance, sentinelFile} from '../redis/instances.ts';
 import {mungeKeyFile} from '../slurm/deploy-munge.ts';
@@ -61,7 +61,12 @@ export function installedServices(config: ClusterConfig): readonly InstalledServ
       evidence: [dropInsOf('mariadb')],
       units: ['mariadb.service'],
       packages: ['mariadb-server*', 'mariadb-client*', 'mariadb-backup', 'mariadb-plugin-*', 'galera-[34]'],
-      data: ['/var/lib/mysql', '/etc/mysql/debian.cnf', '/etc/mysql/mariadb.conf.d/*-hpcha*.cnf'],
+      data: [
+        '/var/lib/mysql',
+        '/etc/mysql/debian.cnf',
+        clientTlsSettingsFile,
+        '/etc/mysql/mariadb.conf.d/*-hpcha*.cnf',
+      ],
       secrets: [galeraTlsDirectory],
     },
     {

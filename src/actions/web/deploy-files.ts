@@ -14,11 +14,13 @@ import {programStep} from '../program-step.ts';
 import {textWithSecrets} from '../render.ts';
 import {
   authPassword,
+  galeraCaCertificate,
   redisPassword,
   secondFactorKey,
   sessionSecret,
   tokenSecret,
   webClusterKey,
+  webInternalTls,
   webPeerKey,
 } from '../secret-refs.ts';
 import {step} from '../step.ts';
@@ -91,7 +93,9 @@ export function secretFiles(config: ClusterConfig): readonly RootFile[] {
     ['session_key', sessionSecret(config)],
     ['second_factor_key', secondFactorKey],
     ['db_auth', authPassword(config)],
+    ['db_ca', galeraCaCertificate],
     ['cluster_key', webClusterKey],
+    ['internal_tls', webInternalTls],
     ['peer_key', webPeerKey],
     // The suffix makes this key independent of the one that signs tokens.
     ...(config.web.apps?.domain === undefined

@@ -5,7 +5,7 @@ import type {Step} from '../../base/core/plan.ts';
 import type {HostName} from '../../base/core/service.ts';
 import type {Snapshot} from '../../base/core/snapshot.ts';
 import {appPortRanges, formatPortRange} from '../../base/core/web/app-ports.ts';
-import {maxBodyBytesByService, webServices} from '../../base/core/web/services.ts';
+import {internalTlsName, maxBodyBytesByService, webServices} from '../../base/core/web/services.ts';
 import {nginxSiteFile} from '../../base/core/written-files.ts';
 import {t} from '../../base/text/phrases.ts';
 import {controllersWith} from '../../engine/config/hosts.ts';
@@ -13,15 +13,23 @@ import type {ClusterConfig, ControllerConfig} from '../../engine/config/schema.t
 import type {RootFile} from '../file-steps.ts';
 import {allHostsSupport} from '../platform.ts';
 import {render} from '../render.ts';
+import {webInternalTls} from '../secret-refs.ts';
 import {siteFileText} from '../site-files.ts';
 import {check, step} from '../step.ts';
-import {acme, grafana, proxyUnit, systemdDirectory, tls} from './paths.ts';
+import {acme, grafana, internalCertificate, proxyUnit, systemdDirectory, tls} from './paths.ts';
 import {maxUploadBytes} from './settings-file.ts';
 
 export const includeFile = '/etc/nginx/hpcha-include.conf';
 const siteMark = 'nginx-site';
 const daemonMark = 'nginx';
 export const distributionSite = '/etc/nginx/sites-enabled/default';
+
+export const internalCertificateFile: RootFile = {
+  path: internalCertificate,
+  content: [{...webInternalTls, form: 'certificate'}],
+  mode: '0600',
+  marks: [siteMark],
+};
 
 export function proxyFiles(
   config: ClusterConfig,
@@ -40,6 +48,7 @@ export function proxyFiles(
     services: webServices,
     bodyBytes: maxBodyBytesByService(),
     peers: peers.map(({ip_address}) => ip_address),
+    internalTls: {certificate: internalCertificate, name: internalTlsName},
     limits: config.web.rate_limits,
     maxUploadBytes: maxUploadBytes(config),
     hsts: config.web.hsts,
@@ -52,6 +61,7 @@ export function proxyFiles(
     ...(siteInclude === undefined
       ? []
       : [{path: includeFile, content: [siteFileText(snapshot, siteInclude)], mode: '0644', marks: [siteMark]}]),
+    internalCertificateFile,
     {path: nginxSiteFile, content: site, mode: '0644', marks: [siteMark]},
     {
       path: `${systemdDirectory}/nginx.service.d/hpcha.conf`,

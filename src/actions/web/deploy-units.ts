@@ -25,7 +25,7 @@ import {
 
 /** Each service gets only its own secrets. Only Auth has the private key of the tokens and the database password. */
 const credentials: Readonly<Record<WebServiceName, readonly CredentialName[]>> = {
-  auth: ['jwt_seed', 'session_key', 'second_factor_key', 'db_auth', 'redis'],
+  auth: ['jwt_seed', 'session_key', 'second_factor_key', 'db_auth', 'db_ca', 'redis'],
   jobs: ['redis'],
   files: ['redis'],
   metrics: ['redis', 'cluster_key'],
@@ -66,6 +66,7 @@ export function unitFiles(config: ClusterConfig, controller: ControllerConfig): 
   const saml: readonly CredentialName[] = config.web.saml?.encryption_key === undefined ? [] : ['saml_key'];
   const proxy: readonly CredentialName[] = config.web.proxy === undefined ? [] : ['proxy'];
   const credentialsOf = (name: WebServiceName) => [
+    'internal_tls',
     ...credentials[name],
     ...(name === 'auth' ? [...oidc, ...saml] : []),
     ...(webServices.some((each) => each.name === name && each.kind !== 'pages') ? proxy : []),
@@ -80,7 +81,9 @@ export function unitFiles(config: ClusterConfig, controller: ControllerConfig): 
   const storage = {
     mounts: [portalMount(config), ...otherPortalMounts(config)],
     // ProtectHome= would hide such a mount from a helper, or make it appear to be read-only.
-    mountsHome: siteMounts(config).some(({path}) => isWithin(path, '/home')),
+    mountsHome: [portalMount(config), ...siteMounts(config).map(({path}) => path)].some((path) =>
+      isWithin(path, '/home'),
+    ),
   };
   return [
     unit('hpcha-web@.service', 'web/service.service', {program: executablePath, mallocSettings}, [servicesMark]),

@@ -6,6 +6,8 @@ export const scriptsDirectory = '/usr/local/lib/hpcha';
 export const settingsDirectory = '/etc/hpcha/web';
 export const secretsDirectory = `${settingsDirectory}/secrets`;
 export const tls = `${settingsDirectory}/tls`;
+/** The certificate that nginx expects from the services of other controllers. */
+export const internalCertificate = `${tls}/internal.crt`;
 export const acme = {
   root: '/var/lib/hpcha/acme',
   config: '/etc/hpcha/web/acme',

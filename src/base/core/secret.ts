@@ -1,6 +1,6 @@
 // Secret values and references to them. A value prints as ••• everywhere. Plans and run logs contain only references.
 
-import {createHash} from 'node:crypto';
+import {createHash, X509Certificate} from 'node:crypto';
 import {tokenKey, tokenSeed} from './token-key.ts';
 
 const inspectSymbol = Symbol.for('nodejs.util.inspect.custom');
@@ -37,14 +37,15 @@ export class Secret {
 }
 
 /**
- * The form in which a secret is inserted: as it is, as the hash that a server expects, or as a key derived for a
- * cluster's name (`token-seed/my-cluster`).
+ * The form in which a secret is inserted: as it is, as the hash that a server expects, as the public half of a key,
+ * or as a key derived for a cluster's name (`token-seed/my-cluster`).
  */
 export type SecretForm =
   | 'plain'
   | 'mysql-native'
   | 'sha256'
   | 'ssh-public'
+  | 'certificate'
   | `token-seed/${string}`
   | `token-key/${string}`;
 
@@ -107,6 +108,8 @@ function inForm(value: string, form: SecretForm): string {
       return value;
     case 'ssh-public':
       return sshPublicKey(value);
+    case 'certificate':
+      return new X509Certificate(value).toString();
     case 'sha256':
       return createHash('sha256').update(value).digest('hex');
     case 'mysql-native':

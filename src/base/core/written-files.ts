@@ -3,6 +3,7 @@
 
 export const serverSettingsFile = '/etc/mysql/mariadb.conf.d/70-hpcha.cnf';
 export const replicationSettingsFile = '/etc/mysql/mariadb.conf.d/71-hpcha-replication.cnf';
+export const clientTlsSettingsFile = '/etc/mysql/conf.d/00-hpcha-tls.cnf';
 /** Under /etc/mysql, because AppArmor profiles of mariadbd allow it to read there. */
 export const galeraTlsDirectory = '/etc/mysql/hpcha-tls';
 export const nginxSiteFile = '/etc/nginx/conf.d/hpcha-site.conf';

@@ -18,6 +18,7 @@ import {t} from '../../base/text/phrases.ts';
 import {generateEd25519Pair} from '../transport/generate-ed25519-pair.ts';
 import type {HostConnection, HostInspector} from '../transport/host.ts';
 import {createCertificateAuthority} from './certificate-authority.ts';
+import {createInternalCertificate} from './internal-certificate.ts';
 import {secretNames} from './secret-names.ts';
 
 /** A munge key has 32 to 1024 bytes (munge.key(5)). 96 random bytes give 128 characters of base64url. */
@@ -112,6 +113,7 @@ export async function generateSecret(name: string): Promise<Secret> {
   if (name.endsWith(nextValueSuffix)) return generateSecret(name.slice(0, -nextValueSuffix.length));
   if (authorityNames.includes(name)) return new Secret((await createCertificateAuthority(Date.now())).trim());
   if (name === 'generated.web_acme_key') return new Secret(generateServerKey());
+  if (name === 'generated.web_internal_tls') return new Secret(await createInternalCertificate());
   if (name.endsWith('_ssh')) return new Secret(generateEd25519Pair().private.trim());
   const bytes = lengths[name.slice(generatedPrefix.length)] ?? defaultLength;
   return new Secret(randomBytes(bytes).toString('base64url'));

@@ -1,7 +1,8 @@
 // Listens on every configured address with one HTTP server, and shuts it down gracefully.
 
-import {createServer, type Server} from 'node:net';
+import {createServer, type Server} from 'node:tls';
 import {HpchaError} from '../../base/core/error.ts';
+import type {Secret} from '../../base/core/secret.ts';
 import type {WebServiceName} from '../../base/core/web/services.ts';
 import {maxBodyBytes} from '../../base/core/web/services.ts';
 import type {WebApp} from './web-app.ts';
@@ -50,11 +51,15 @@ export const slowCheckMs = 1000;
 /** The grace period for requests in progress when the service stops. */
 export const stopGraceMs = 8000;
 
-/** Resolves once all addresses are listening. Rejects with `config` if one cannot be bound. */
+/**
+ * The first address is the loopback one. The others are for other controllers, and use TLS with `identity`. Resolves
+ * once all are listening, and rejects with `config` if one cannot be bound.
+ */
 export async function listenOn(
   app: WebApp,
   addresses: readonly string[],
   port: number,
+  identity: Secret,
 ): Promise<{readonly stop: () => Promise<void>}> {
   const [first, ...others] = addresses;
   const doors: Server[] = [];
@@ -67,7 +72,7 @@ export async function listenOn(
   try {
     await app.listen({host: first ?? '127.0.0.1', port});
     // All listeners feed one HTTP server, so its timeouts, upgrades and shutdown apply to all of them.
-    for (const host of others) doors.push(await openListener(app, host, port));
+    for (const host of others) doors.push(await openListener(app, host, port, identity));
   } catch (cause) {
     await stop();
     throw new HpchaError({
@@ -81,9 +86,13 @@ export async function listenOn(
   return {stop};
 }
 
-function openListener(app: WebApp, host: string, port: number): Promise<Server> {
+function openListener(app: WebApp, host: string, port: number, identity: Secret): Promise<Server> {
+  const pem = identity.reveal();
+  const options = {key: pem, cert: pem, minVersion: 'TLSv1.3', handshakeTimeout: headersMs, noDelay: true} as const;
   return new Promise((resolve, reject) => {
-    const door = createServer((socket) => app.server.emit('connection', socket));
+    const door = createServer(options, (socket) => app.server.emit('connection', socket));
+    // Node leaves the connection open after a handshake has timed out.
+    door.on('tlsClientError', (_error, socket) => socket.destroy());
     door.once('error', reject);
     door.listen({host, port}, () => resolve(door));
   });

@@ -19,10 +19,9 @@ export async function withDatabase(
   work: (galera: GaleraPool) => Promise<number>,
 ): Promise<number> {
   const settings = await loadWebSettings(settingsFile);
-  const password = await readCredentialsFrom(secretsFolder)('db_auth');
   const now = (): number => Date.now();
   const log = makeWebLog(io.stderr, {service: 'administrator', node: settings.node, now});
-  const galera = openGalera(databaseAddress(settings, password), log, now);
+  const galera = openGalera(await databaseAddress(settings, readCredentialsFrom(secretsFolder), log), log, now);
   try {
     return await work(galera);
   } finally {

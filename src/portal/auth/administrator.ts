@@ -67,10 +67,10 @@ export async function runAuthTask(service: string, task: AuthTask, settingsFile:
     });
   }
   const settings = await loadWebSettings(settingsFile);
-  const password = await readCredentialsFrom(io.env['CREDENTIALS_DIRECTORY'])('db_auth');
+  const credential = readCredentialsFrom(io.env['CREDENTIALS_DIRECTORY']);
   const now = (): number => Date.now();
   const unresponsive = makeWebLog(() => undefined, {service, node: settings.node, now});
-  const galera = openGalera(databaseAddress(settings, password), unresponsive, now);
+  const galera = openGalera(await databaseAddress(settings, credential, unresponsive), unresponsive, now);
   try {
     io.stdout(`${await performTask(galera, task, io)}\n`);
     return 0;

@@ -5,8 +5,10 @@ import {createPool, type Pool, type PoolConnection, type RowDataPacket} from 'my
 import type {Secret} from '../../base/core/secret.ts';
 import {authSchema, authTables} from '../../base/core/web/auth-schema.ts';
 import {retry} from '../../base/system/retry.ts';
+import type {AppDeps} from '../app/web-app.ts';
 import {errorFields, type WebLog} from '../app/web-log.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
+import {certificatesIn} from '../outgoing.ts';
 import type {WebSettings} from '../settings.ts';
 
 export type GaleraAddress = {
@@ -16,6 +18,8 @@ export type GaleraAddress = {
   readonly database: string;
   readonly user: string;
   readonly password: Secret;
+  /** The CAs that may sign the certificate of a server on another host, in PEM. */
+  readonly authorities: readonly string[];
 };
 
 type Work<T> = (connection: PoolConnection) => Promise<T>;
@@ -91,6 +95,8 @@ function newPool(address: GaleraAddress, host: string): Pool {
     database: address.database,
     user: address.user,
     password: address.password.reveal(),
+    // A certificate names the address for replication, which need not be this one. So only its CA is verified.
+    ...(!isLoopback(host) && {ssl: {ca: [...address.authorities]}}),
     connectTimeout: connectMs,
     connectionLimit: 4,
     maxIdle: 1,
@@ -195,14 +201,32 @@ export function numberOf(error: unknown): number {
 }
 
 /** The database hosts for Auth: the configured address first, then the node of each controller. */
-export function databaseAddress(settings: WebSettings, password: Secret): GaleraAddress {
+export async function databaseAddress(
+  settings: WebSettings,
+  credential: AppDeps['credential'],
+  log: WebLog,
+): Promise<GaleraAddress> {
   const {host, port, name, user} = settings.database;
   const own = settings.controllers.find(({hostname}) => hostname === settings.node)?.address;
   const peers = settings.controllers.map(({address}) => address);
   // If the configured host is the loopback address, this controller's own address would be the same node again.
-  const loopback = host === '127.0.0.1' || host === '::1' || host === 'localhost';
-  const hosts = [host, ...peers.filter((address) => address !== host && !(loopback && address === own))];
-  return {hosts, port, database: name, user, password};
+  const hosts = [host, ...peers.filter((address) => address !== host && !(isLoopback(host) && address === own))];
+  const authorities = [(await credential('db_ca')).reveal(), ...(await siteAuthorities(settings, log))];
+  return {hosts, port, database: name, user, password: await credential('db_auth'), authorities};
+}
+
+function isLoopback(host: string): boolean {
+  return host === '127.0.0.1' || host === '::1' || host === 'localhost';
+}
+
+/** Needed only if the site has given MariaDB a certificate of its own, so a faulty file must not stop the service. */
+async function siteAuthorities({outgoing}: WebSettings, log: WebLog): Promise<readonly string[]> {
+  try {
+    return outgoing?.caFile === undefined ? [] : await certificatesIn(outgoing.caFile);
+  } catch (error) {
+    log('error', 'outgoing-setting-ignored', errorFields(error));
+    return [];
+  }
 }
 
 /**

@@ -62,7 +62,7 @@ async function openStores(
   const {settings, redis, credential, log, now} = context;
   // Fail at startup, not at the first sign-in: a unit without its credential is a deployment error.
   redis();
-  const galera = openGalera(databaseAddress(settings, await credential('db_auth')), log, now);
+  const galera = openGalera(await databaseAddress(settings, credential, log), log, now);
   // The service must start while the database is down. Its health check reports that until the database is back.
   ensureSchema(galera).catch((error: unknown) => log('warning', 'schema-not-checked', errorFields(error)));
   return {

@@ -1,6 +1,7 @@
 // The operator routes for the controllers' systemd journals and for the configuration without its secrets. The local
 // journal is read through the act helper, and remote ones through the peer's metrics service.
 
+import type {Agent} from 'node:https';
 import * as z from 'zod';
 import type {Text} from '../../base/core/message.ts';
 import {httpRequest, isSuccess} from '../../base/system/http-request.ts';
@@ -40,13 +41,14 @@ export type FetchPeerJournal = (
  * Forwards the user's token, as nginx does when it proxies to another controller. The peer verifies the token, role and
  * session itself. Rejects with a descriptive Error.
  */
-export function peerJournals(port: number, path: string): FetchPeerJournal {
+export function peerJournals(port: number, path: string, agent: Agent): FetchPeerJournal {
   return async ({hostname, address}, query, token, signal) => {
     const requested = Object.entries({...query, host: hostname}).flatMap(([name, value]) =>
       value === undefined ? [] : [[name, String(value)]],
     );
-    const response = await httpRequest(`http://${address}:${port}${path}/logs?${new URLSearchParams(requested)}`, {
+    const response = await httpRequest(`https://${address}:${port}${path}/logs?${new URLSearchParams(requested)}`, {
       headers: {authorization: `Bearer ${token}`},
+      agent,
       timeoutMs: peerMs,
       maxBytes: maxResponseBytes,
       signal,
@@ -96,7 +98,7 @@ export function serveLogsAndConfig(
   context: WebContext,
   readConfig: () => Promise<ClusterConfig>,
   act: typeof callActHelper,
-  askPeer: FetchPeerJournal = peerJournals(context.service.port, context.service.path),
+  askPeer: FetchPeerJournal,
 ): void {
   const {gate, settings} = context;
   app.get('/logs', {onRequest: gate.requireRole('operator'), schema: {querystring: logQuery}}, async (request) => {

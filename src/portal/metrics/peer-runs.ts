@@ -1,5 +1,6 @@
 // Queries another controller's metrics service about a run that was started there.
 
+import type {Agent} from 'node:https';
 import * as z from 'zod';
 import {HpchaError} from '../../base/core/error.ts';
 import {httpRequest, isSuccess} from '../../base/system/http-request.ts';
@@ -31,13 +32,14 @@ const errorSchema = z.object({
   error: z.object({code: z.string(), where: z.string(), what: z.string(), hint: z.string().nullish()}),
 });
 
-export function peerRuns(port: number, path: string): FetchPeerRun {
+export function peerRuns(port: number, path: string, agent: Agent): FetchPeerRun {
   return async ({address}, {id, verb, token}, signal) => {
-    const where = `http://${address}:${port}${path}/runs/${id}${verb === 'cancel' ? '/cancel' : ''}?here=1`;
+    const where = `https://${address}:${port}${path}/runs/${id}${verb === 'cancel' ? '/cancel' : ''}?here=1`;
     try {
       const response = await httpRequest(where, {
         method: verb === 'cancel' ? 'POST' : 'GET',
         headers: {authorization: `Bearer ${token}`},
+        agent,
         timeoutMs: peerMs,
         maxBytes: 64 * 2 ** 20,
         signal,

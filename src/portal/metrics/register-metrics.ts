@@ -5,6 +5,7 @@ import {webServices} from '../../base/core/web/services.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {HostReader} from '../../engine/transport/host.ts';
 import {publicConfig} from '../../engine/transport/this-controller.ts';
+import {internalAgent} from '../app/internal-tls.ts';
 import type {RegisterService} from '../app/web-app.ts';
 import {callActHelper} from '../helpers/operations/act-protocol.ts';
 import {lookClient} from '../helpers/probes/look-client.ts';
@@ -13,8 +14,8 @@ import {raisedAlerts} from '../realtime/event-store.ts';
 import {redisAcknowledgements, serveAcknowledgements} from './acknowledgements.ts';
 import {serveActions} from './action-routes.ts';
 import {serveAlerts} from './alert-route.ts';
-import {type FetchPeerJournal, serveLogsAndConfig} from './logs.ts';
-import type {FetchPeerRun} from './peer-runs.ts';
+import {type FetchPeerJournal, peerJournals, serveLogsAndConfig} from './logs.ts';
+import {type FetchPeerRun, peerRuns} from './peer-runs.ts';
 import {serveReport} from './report-route.ts';
 import {serveRuns} from './runs.ts';
 import {createSnapshotSource, type SnapshotSource} from './snapshot-source.ts';
@@ -29,8 +30,8 @@ export type MetricsSources = {
   readonly act: typeof callActHelper;
   /** An edit of users or partitions does not restart the service, so `config` may lack it. */
   readonly readConfig?: () => Promise<ClusterConfig>;
-  /** Access to the other controllers. The default is to query their metrics services. */
-  readonly peers?: {readonly journal: FetchPeerJournal; readonly run: FetchPeerRun};
+  /** Access to the other controllers. */
+  readonly peers: {readonly journal: FetchPeerJournal; readonly run: FetchPeerRun};
 };
 
 export const registerMetrics: RegisterService = async (app, context) => {
@@ -46,10 +47,11 @@ export const registerMetrics: RegisterService = async (app, context) => {
   const helper = lookClient(own.hostname, own.ip_address, lookSocketPath);
   app.addHook('onClose', async () => helper.close());
   const ask = createSnapshotSource(settings.node, realtime.port, now);
-  await registerMetricsWith({config, readConfig: publicConfig, reader: helper.reader, ask, act: callActHelper})(
-    app,
-    context,
-  );
+  const agent = internalAgent(await context.credential('internal_tls'));
+  const {port, path} = context.service;
+  const peers = {journal: peerJournals(port, path, agent), run: peerRuns(port, path, agent)};
+  const sources = {config, readConfig: publicConfig, reader: helper.reader, ask, act: callActHelper, peers};
+  await registerMetricsWith(sources)(app, context);
 };
 
 export function registerMetricsWith(sources: MetricsSources): RegisterService {
@@ -59,8 +61,8 @@ export function registerMetricsWith(sources: MetricsSources): RegisterService {
     serveStatus(app, context, ask);
     serveActions(app, context, act);
     serveReport(app, context, act);
-    serveRuns(app, context, reader, {act, ...(peers === undefined ? {} : {askPeer: peers.run})});
-    serveLogsAndConfig(app, context, readConfig, act, peers?.journal);
+    serveRuns(app, context, reader, {act, askPeer: peers.run});
+    serveLogsAndConfig(app, context, readConfig, act, peers.journal);
     const acknowledgements = redisAcknowledgements(context.redis);
     serveAcknowledgements(app, context, acknowledgements);
     serveAlerts(app, context, () => raisedAlerts(context.redis()), acknowledgements);

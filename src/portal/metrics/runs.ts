@@ -11,17 +11,17 @@ import {callActHelper} from '../helpers/operations/act-protocol.ts';
 import {callerOf} from '../session/gate.ts';
 import {unexpected} from './action-routes.ts';
 import {auditEntryOf} from './audit-entries.ts';
-import {type FetchPeerRun, peerRuns} from './peer-runs.ts';
+import type {FetchPeerRun} from './peer-runs.ts';
 import {pageFields} from './time-pages.ts';
 
 const params = z.object({id: z.string().regex(/^[0-9a-f]{4,16}$/)});
 /** `here` marks a request from a peer, which must not be forwarded again. */
 const query = z.object({here: z.literal('1').optional()});
 
-type RunsDeps = {readonly act?: typeof callActHelper; readonly askPeer?: FetchPeerRun};
+type RunsDeps = {readonly act?: typeof callActHelper; readonly askPeer: FetchPeerRun};
 
-export function serveRuns(app: WebApp, context: WebContext, reader: HostReader, deps: RunsDeps = {}): void {
-  const {act = callActHelper, askPeer = peerRuns(context.service.port, context.service.path)} = deps;
+export function serveRuns(app: WebApp, context: WebContext, reader: HostReader, deps: RunsDeps): void {
+  const {act = callActHelper, askPeer} = deps;
   const onRequest = context.gate.requireRole('operator');
   const peers = context.settings.controllers.filter(({hostname}) => hostname !== context.settings.node);
   app.get('/runs', {onRequest}, async (request) => {

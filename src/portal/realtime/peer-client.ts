@@ -1,12 +1,13 @@
 // Fetches a peer's readings from its realtime service over a keep-alive connection, with limits on time and size.
 
-import {Agent} from 'node:http';
+import type {Agent} from 'node:https';
 import {HpchaError, isHpchaError} from '../../base/core/error.ts';
 import type {Text} from '../../base/core/message.ts';
 import type {Secret} from '../../base/core/secret.ts';
 import type {HostName} from '../../base/core/service.ts';
 import {HttpError, httpRequest} from '../../base/system/http-request.ts';
 import {t} from '../../base/text/phrases.ts';
+import {internalAgent} from '../app/internal-tls.ts';
 import type {Received} from './fold-updates.ts';
 import {signatureHeaders, signRequest, verifyResponse} from './peer-signatures.ts';
 import {decodeUpdate} from './peer-updates.ts';
@@ -16,6 +17,7 @@ export type Peer = {readonly hostname: HostName; readonly address: string};
 export type PeerClientDeps = {
   readonly node: HostName;
   readonly key: Secret;
+  readonly identity: Secret;
   readonly port: number;
   readonly now: () => number;
 };
@@ -28,13 +30,14 @@ const timeoutMs = 2_500;
 export class PeerClient {
   readonly peer: Peer;
   readonly #deps: PeerClientDeps;
-  readonly #agent = new Agent({keepAlive: true, maxSockets: 1, timeout: 30_000});
+  readonly #agent: Agent;
   #boot = '';
   #revision = -1;
 
   constructor(peer: Peer, deps: PeerClientDeps) {
     this.peer = peer;
     this.#deps = deps;
+    this.#agent = internalAgent(deps.identity, {keepAlive: true, maxSockets: 1, timeout: 30_000});
   }
 
   close(): void {
@@ -70,7 +73,7 @@ export class PeerClient {
   }
 
   async #get(path: string, headers: Record<string, string>, signal: AbortSignal) {
-    const url = `http://${this.peer.address}:${this.#deps.port}${path}`;
+    const url = `https://${this.peer.address}:${this.#deps.port}${path}`;
     try {
       const response = await httpRequest(url, {headers, agent: this.#agent, timeoutMs, signal});
       return {...response, body: response.body.toString(), signature: response.headers[signatureHeaders.signature]};

@@ -20,7 +20,7 @@ import {type EventStore, redisEventStore} from './event-store.ts';
 import {HistoryFile} from './history-file.ts';
 import {type LiveCluster, type LiveClusterDeps, startLiveCluster} from './live-cluster.ts';
 import {LiveHub} from './live-hub.ts';
-import {PeerClient} from './peer-client.ts';
+import {PeerClient, type PeerClientDeps} from './peer-client.ts';
 import {RequestVerifier} from './peer-signatures.ts';
 import {serveReadings, serveSnapshot} from './serve-internal.ts';
 import {serveSocket} from './serve-socket.ts';
@@ -49,7 +49,7 @@ export const registerRealtime: RegisterService = async (app, context) => {
     const what = `${settings.node} is not a controller in the configuration`;
     throw new HpchaError({code: 'config', where: 'realtime', what});
   }
-  const key = await context.credential('cluster_key');
+  const keys = {key: await context.credential('cluster_key'), identity: await context.credential('internal_tls')};
   const notifier = config.alerts && (await (await import('../alerts/open-notifier.ts')).openNotifier(config, context));
   const helper = lookClient(own.hostname, own.ip_address, lookSocketPath);
   const history = new HistoryFile(realtimeStateDirectory, (thrown) =>
@@ -60,7 +60,7 @@ export const registerRealtime: RegisterService = async (app, context) => {
       config,
       own,
       connection: helper,
-      peers: peersOf(config, context, key),
+      peers: peersOf(config, context, keys),
       ...(notifier && {notifier}),
       boot: randomUUID(),
       now,
@@ -134,13 +134,13 @@ export function registerRealtimeWith({config, own, reader, store, asked, watch}:
 function peersOf(
   config: ClusterConfig,
   {settings, service, now}: WebContext,
-  key: Awaited<ReturnType<WebContext['credential']>>,
-) {
+  keys: Pick<PeerClientDeps, 'key' | 'identity'>,
+): readonly PeerClient[] {
   return observersOf(config)
     .filter(({hostname}) => hostname !== settings.node)
     .map(
       ({hostname, ip_address}) =>
-        new PeerClient({hostname, address: ip_address}, {node: settings.node, key, port: service.port, now}),
+        new PeerClient({hostname, address: ip_address}, {node: settings.node, ...keys, port: service.port, now}),
     );
 }
 

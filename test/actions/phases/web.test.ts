@@ -97,8 +97,10 @@ describe('phase 6', () => {
     for (const {name, port} of webServices) {
       expect(text).toContain(`upstream hpcha_${name} {
     server 127.0.0.1:${port} max_fails=2 fail_timeout=5s;
-    server 10.0.0.101:${port} backup max_fails=2 fail_timeout=5s;
-    server 10.0.0.103:${port} backup max_fails=2 fail_timeout=5s;`);
+    server 127.0.0.2:${port} backup max_fails=0;`);
+      expect(text).toContain(`upstream hpcha_peers_${port} {
+    server 10.0.0.101:${port} max_fails=2 fail_timeout=5s;
+    server 10.0.0.103:${port} max_fails=2 fail_timeout=5s;`);
     }
     expect(text).toMatch(/zone=hpcha_general:10m rate=10r\/s/);
     expect(text).toMatch(/zone=hpcha_auth:10m rate=5r\/s/);
@@ -111,7 +113,7 @@ describe('phase 6', () => {
   });
 
   test('answers what nginx refuses by itself as strictly as what a service answers', () => {
-    const text = fileOn(stepsOf(configOf()), 'server2', site);
+    const [, text = ''] = fileOn(stepsOf(configOf()), 'server2', site).split('listen 443 ');
     // A location with a header of its own inherits none (ngx_http_headers_module).
     for (const [, block = ''] of text.matchAll(/\n {4}location @?\S+.*?\{\n([\s\S]*?)\n {4}\}/g))
       if (block.includes('add_header Retry-After')) expect(block).toContain('Strict-Transport-Security');

@@ -77,7 +77,8 @@ describe('the single executable', () => {
       input: JSON.stringify(settings),
     });
     expect(written.exitCode).toBe(0);
-    await onBare(`systemd-run --quiet --unit=bare-pages ${alone} serve dashboard`);
+    await onBare('echo unused >/root/internal_tls');
+    await onBare(`systemd-run --quiet --unit=bare-pages ${alone} serve dashboard --credentials /root`);
     const ask = `exec 3<>/dev/tcp/127.0.0.1/5173 && printf 'GET / HTTP/1.0\\r\\n\\r\\n' >&3 && cat <&3`;
     const look = async (): Promise<string> => (await lab.ssh('server1', `bash -c "${ask}"`)).stdout;
     await expect.poll(look, {timeout: 20_000}).toMatch(/^HTTP\/1\.1 200[\s\S]*<script type="module"/);

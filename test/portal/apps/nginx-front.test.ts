@@ -5,8 +5,8 @@ import {siteOf} from './nginx-site.ts';
 
 it('every server block that proxies limits its requests and keeps their bodies off the disk', () => {
   const site = siteOf(3, {domain: 'hpc.example.org', tls: {mode: 'acme'}});
-  const [plain, ...others] = site.split(/^server \{/m).slice(1);
-  expect(plain).toMatch(/^ {4}proxy_request_buffering off;/m);
+  const [relay, plain, ...others] = site.split(/^server \{/m).slice(1);
+  for (const block of [relay, plain]) expect(block).toMatch(/^ {4}proxy_request_buffering off;/m);
   expect(others).toHaveLength(2);
   for (const block of others)
     for (const directive of ['proxy_request_buffering off;', 'limit_req zone=', 'client_body_timeout '])

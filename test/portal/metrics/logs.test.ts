@@ -1,7 +1,6 @@
 // Logs over the web: each controller's own, the others' as the same person, and never a silence taken for a quiet journal.
 
 import {mkdtempSync, rmSync, writeFileSync} from 'node:fs';
-import type {AddressInfo} from 'node:net';
 import {tmpdir} from 'node:os';
 import {afterEach, beforeEach, describe, expect, it, onTestFinished} from 'vitest';
 import type {callActHelper} from '../../../src/portal/helpers/operations/act-protocol.ts';
@@ -15,6 +14,7 @@ import {
   serveLogsAndConfig,
 } from '../../../src/portal/metrics/logs.ts';
 import {configOf} from '../../actions/support/cluster.ts';
+import {agent, listenAsPeer} from '../support/internal-tls.ts';
 import {makeTestKey, makeTestService, type TestKey, type TestService, testNow} from '../support/test-service.ts';
 
 const recent: LogQuery = {span: 'recent'};
@@ -59,7 +59,13 @@ function service(node: string, lines: readonly string[], askPort: number): Promi
   const controllers = ['server1', 'server2'].map((hostname) => ({hostname, address: '127.0.0.1'}));
   return makeTestService(
     async (app, context) =>
-      serveLogsAndConfig(app, context, async () => configOf(), helperWith(node, lines), peerJournals(askPort, path)),
+      serveLogsAndConfig(
+        app,
+        context,
+        async () => configOf(),
+        helperWith(node, lines),
+        peerJournals(askPort, path, agent),
+      ),
     {name: 'metrics', key, settings: {node, controllers}, sessionStatus: () => sessionStatus},
   );
 }
@@ -68,8 +74,7 @@ beforeEach(async () => {
   sessionStatus = 'valid';
   key = makeTestKey();
   there = await service('server2', [journalLine(5, 'from the second'), journalLine(1, 'older')], 9);
-  await there.app.listen({host: '127.0.0.1', port: 0});
-  ({port} = there.app.server.address() as AddressInfo);
+  port = await listenAsPeer(there.app);
 });
 afterEach(() => there.app.close());
 
@@ -119,7 +124,7 @@ describe('the logs', () => {
     const refused = await ask(there, '');
     expect(refused.statusCode).toBe(401);
     const part = await journalOf('server2', async () =>
-      peerJournals(port, path)(
+      peerJournals(port, path, agent)(
         {hostname: 'server2', address: '127.0.0.1'},
         recent,
         'no token',

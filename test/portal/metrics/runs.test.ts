@@ -1,12 +1,12 @@
 // A run on the pages after the address has moved: found where it was begun, and never called unknown while that controller cannot be asked.
 
-import type {AddressInfo} from 'node:net';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {HpchaError} from '../../../src/base/core/error.ts';
 import type {HostReader} from '../../../src/engine/transport/host.ts';
 import type {callActHelper} from '../../../src/portal/helpers/operations/act-protocol.ts';
 import {peerRuns} from '../../../src/portal/metrics/peer-runs.ts';
 import {serveRuns} from '../../../src/portal/metrics/runs.ts';
+import {agent, listenAsPeer} from '../support/internal-tls.ts';
 import {makeTestKey, makeTestService, type TestKey, type TestService} from '../support/test-service.ts';
 
 const path = '/api/monitoring';
@@ -31,15 +31,14 @@ function actOf(runs: Readonly<Record<string, object>>, ended = false): typeof ca
 function service(node: string, act: typeof callActHelper, askPort: number): Promise<TestService> {
   const controllers = ['server1', 'server2'].map((hostname) => ({hostname, address: '127.0.0.1'}));
   return makeTestService(
-    async (app, context) => serveRuns(app, context, noReader, {act, askPeer: peerRuns(askPort, path)}),
+    async (app, context) => serveRuns(app, context, noReader, {act, askPeer: peerRuns(askPort, path, agent)}),
     {name: 'metrics', key, settings: {node, controllers}},
   );
 }
 
 async function listening(act: typeof callActHelper): Promise<void> {
   there = await service('server2', act, 9);
-  await there.app.listen({host: '127.0.0.1', port: 0});
-  ({port} = there.app.server.address() as AddressInfo);
+  port = await listenAsPeer(there.app);
 }
 
 beforeEach(async () => {

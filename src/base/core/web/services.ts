@@ -57,6 +57,8 @@ export type CredentialName =
   | 'session_key'
   | 'second_factor_key'
   | 'db_auth'
+  | 'db_ca'
+  | 'internal_tls'
   | 'redis'
   | 'cluster_key'
   | 'app_key'
@@ -66,6 +68,9 @@ export type CredentialName =
   | 'alert_heartbeat'
   | `alert_${number}`
   | `alert_${number}_${'headers' | 'body'}`;
+
+/** The name in the certificate with which every service responds to other controllers. */
+export const internalTlsName = 'hpcha-internal';
 
 /** The content of the file for the headers or the body of a webhook that has none. */
 export const unsetCredential = 'null';
