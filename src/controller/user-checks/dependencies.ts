@@ -12,14 +12,18 @@ const briefly = {silenceMs: 3000};
 export async function failingDependencies(settings: Settings, check: UserCheckName): Promise<readonly string[]> {
   const found = await Promise.all([
     ofCheck(settings, check),
-    ...settings.peers.map(async ({name}) => {
-      // `getent hosts` asks for an IPv6 address first, and so waits for the name server even if /etc/hosts has the name.
-      const {error} = await command(['getent', 'ahostsv4', name], briefly);
-      return error && `the name ${name} does not resolve`;
-    }),
+    ...settings.peers.map(({name}) => resolutionError(name)),
     droppedPackets(settings),
   ]);
   return found.flat().flatMap((line) => line || []);
+}
+
+/** The resolver gives up before the command's time is over, so a timeout proves nothing: the host may be overloaded. */
+export async function resolutionError(name: string, silenceMs = 10_000): Promise<string | undefined> {
+  // `getent hosts` asks for an IPv6 address first, and so waits for the name server even if /etc/hosts has the name.
+  const argv = ['env', 'RES_OPTIONS=timeout:2 attempts:1', 'getent', 'ahostsv4', name];
+  const {error, hasTimedOut} = await command(argv, {silenceMs});
+  return hasTimedOut ? `getent ahostsv4 ${name}: ${error}` : error && `the name ${name} does not resolve`;
 }
 
 async function ofCheck(settings: Settings, check: UserCheckName): Promise<readonly (string | undefined)[]> {
