@@ -5,6 +5,7 @@ import {once} from 'node:events';
 import {mkdir, readFile, statfs, writeFile} from 'node:fs/promises';
 import {connect} from 'node:net';
 import {glusterdPort} from '../../base/core/ports.ts';
+import {systemCode} from '../../base/core/system-code.ts';
 import {retry} from '../../base/system/retry.ts';
 import {runProcess} from '../../base/system/run-process.ts';
 import type {Brick} from './replica-set.ts';
@@ -42,7 +43,13 @@ export async function isMounted(path: string): Promise<boolean> {
 
 /** A mount connects to a brick that has returned only at its next attempt, some seconds later. */
 export async function isConnected(mount: string, {id}: Brick): Promise<boolean> {
-  return /^connected = 1$/m.test(await readFile(`${mount}/.meta/graphs/active/${id}/private`, 'utf8'));
+  try {
+    return /^connected = 1$/m.test(await readFile(`${mount}/.meta/graphs/active/${id}/private`, 'utf8'));
+  } catch (thrown) {
+    // The mount has lost its quorum, or its client has exited.
+    if (systemCode(thrown) === 'ENOTCONN') return false;
+    throw thrown;
+  }
 }
 
 /** Runs `use` with views of those bricks that serve now. `name` keeps the views of concurrent programs apart. */
