@@ -2,7 +2,7 @@
 // all bricks, and so slows self-heal about tenfold. Counting the index only reads a directory.
 
 import {largeHealBacklog} from '../../base/core/brick-comparison.ts';
-import type {GlusterBrickFacts, GlusterFacts} from '../../base/core/facts/gluster.ts';
+import type {GlusterBrickFacts, GlusterFacts, GlusterVolumeFacts} from '../../base/core/facts/gluster.ts';
 import {type Instant, type Reading, readingValue} from '../../base/core/reading.ts';
 import type {HostName} from '../../base/core/service.ts';
 import {readingOf, type Snapshot} from '../../base/core/snapshot.ts';
@@ -12,9 +12,17 @@ type Readings = Readonly<Partial<Record<HostName, Reading<GlusterFacts>>>>;
 /** A listing is given up after 5 s, so listings take at most a tenth of the time. */
 const pauseAfterFailedListingMs = 50_000;
 
-export function skipsListing(readings: Readings, listingFailedAt: Instant | undefined, now: Instant): boolean {
-  const hasJustFailed = listingFailedAt !== undefined && now - listingFailedAt < pauseAfterFailedListingMs;
-  return largestIndexCount(readings) >= (hasJustFailed ? 1 : largeHealBacklog);
+/** Writes in progress account for a few entries, and a listing of so few costs little. */
+const smallHealBacklog = 10;
+
+export function skipsListing(readings: Readings, before: GlusterVolumeFacts | null, now: Instant): boolean {
+  const count = largestIndexCount(readings);
+  const hasJustFailed = now - (before?.listingFailedAt ?? Number.NEGATIVE_INFINITY) < pauseAfterFailedListingMs;
+  const bricks = before?.volume?.bricks ?? [];
+  const isFalling = bricks.some(({healPending}) => count < (healPending ?? 0));
+  // Only a listing shows a split-brain, so its finding would otherwise come and go.
+  const isSplit = bricks.some(({splitBrain}) => (splitBrain ?? 0) > 0);
+  return count >= (hasJustFailed ? 1 : isFalling && !isSplit ? smallHealBacklog : largeHealBacklog);
 }
 
 function largestIndexCount(readings: Readings): number {

@@ -60,7 +60,7 @@ export const glusterVolumeProbe: PerClusterProbeDefinition<'glusterVolume'> = {
     const healthy = inferred === null ? null : healthyVolumeFacts(volumes, inferred.counts, reader, config);
     if (inferred !== null && healthy !== null) return {...healthy, nothingPendingAt: inferred.since};
     const listingFailedAt = context.before?.listingFailedAt;
-    if (own !== null && skipsListing(own, listingFailedAt, context.now())) {
+    if (own !== null && skipsListing(own, context.before, context.now())) {
       const byDaemon = await queryGlusterdWithRetry(reader, config, signal);
       return byDaemon === 'not-deployed'
         ? byDaemon
