@@ -41,7 +41,7 @@ read_back() {
 
 operation() {
   case $1 in
-    row) timeout -k 1 10 mariadb -e "INSERT INTO hpcha_chaos.written VALUES ('$2')" ;;
+    row) timeout -k 1 10 mariadb --skip-ssl -e "INSERT INTO hpcha_chaos.written VALUES ('$2')" ;;
     file) echo "$2" | as_user timeout -k 1 15 sh -c 'cat > "$1/$2" && sync "$1/$2" "$1"' sh "$directory" "$2" ;;
     unsynced-file) write_unsynced "$2" ;;
     append) printf '%-99s\n' "$2" | as_user timeout -k 1 15 sh -c 'cat >> "$1"' sh "$directory/unsynced/log-$HOSTNAME" ;;

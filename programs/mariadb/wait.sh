@@ -4,7 +4,7 @@
 # usage: SECONDS
 set -u
 mkdir -p -m 0755 /run/hpcha/galera
-look() { mariadb --connect-timeout=2 -N -B -e "SHOW GLOBAL STATUS WHERE Variable_name IN ('wsrep_cluster_status','wsrep_cluster_size','wsrep_incoming_addresses')"; }
+look() { mariadb --skip-ssl --connect-timeout=2 -N -B -e "SHOW GLOBAL STATUS WHERE Variable_name IN ('wsrep_cluster_status','wsrep_cluster_size','wsrep_incoming_addresses')"; }
 value() { printf '%s\n' "$now" | awk -v key="$1" '$1 == key {print $2}'; }
 before=; since=$(date +%s); end=$((since + 90))
 while [ "$(date +%s)" -lt $end ]; do

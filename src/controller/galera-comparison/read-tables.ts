@@ -78,7 +78,15 @@ function checksumQuery(table: TableId): string {
 
 function runSql(server: HostInspector, sql: string): Promise<Output> {
   return server.inspect(
-    ['mariadb', '--default-character-set=utf8mb4', '--batch', '--skip-column-names', '-e', sessionSettings + sql],
+    [
+      'mariadb',
+      '--skip-ssl',
+      '--default-character-set=utf8mb4',
+      '--batch',
+      '--skip-column-names',
+      '-e',
+      sessionSettings + sql,
+    ],
     {timeoutMs: maxTableSeconds * 1000},
     new AbortController().signal,
   );

@@ -82,7 +82,7 @@ async function accountingError(settings: Settings) {
 async function databaseError(): Promise<string | undefined> {
   const statements = `SET lock_wait_timeout = 5; BEGIN;
     DELETE FROM mysql.gtid_slave_pos WHERE domain_id < 0; ROLLBACK; SELECT @@read_only`;
-  const {stdout, error} = await command(['mariadb', '--connect-timeout=5', '-NBe', statements]);
+  const {stdout, error} = await command(['mariadb', '--skip-ssl', '--connect-timeout=5', '-NBe', statements]);
   return error ?? (/^(0|OFF)$/.test(stdout.trim()) ? undefined : 'read_only is ON');
 }
 

@@ -79,7 +79,7 @@ async function portError(name: string, address: string, port: number): Promise<s
 }
 
 function sql(statement: string) {
-  return command(['mariadb', '--connect-timeout=2', '-NBe', statement], briefly);
+  return command(['mariadb', '--skip-ssl', '--connect-timeout=2', '-NBe', statement], briefly);
 }
 
 async function databaseLocks(): Promise<readonly string[]> {

@@ -127,7 +127,7 @@ export class HostServices {
     const where = this.#link.host;
     const raw = await this.#rights.run(
       {
-        argv: ['mariadb', '--xml', '--default-character-set=utf8mb4'],
+        argv: ['mariadb', '--skip-ssl', '--xml', '--default-character-set=utf8mb4'],
         as: 'any',
         stdin: `${sql.replace(/;\s*$/, '')};\n`,
         timeoutMs: timeoutMs + channelGraceMs,
