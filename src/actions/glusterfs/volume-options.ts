@@ -32,6 +32,8 @@ export function volumeOptions(config: ClusterConfig): readonly (readonly [string
     // The self-heal daemon starts a heal when a brick returns. After a full disk or a refused write, nothing triggers
     // one until this timeout, which is ten minutes by default.
     ['cluster.heal-timeout', '60'],
+    // A heal of a small file mostly waits for its round trips, and the daemon heals one file at a time by default.
+    ['cluster.shd-max-threads', '4'],
     ['cluster.favorite-child-policy', 'none'],
     // Copies can differ without Gluster's knowledge until they are compared. With this option every host reads a file
     // from the same brick, chosen by its GFID, and so the same content.
