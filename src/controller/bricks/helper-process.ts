@@ -32,3 +32,25 @@ export function pace(isScheduled: boolean): Pace {
     },
   };
 }
+
+export class Superseded extends Error {}
+
+const supersededCheckMs = 2_000;
+
+/** A comparison must be repeated with a brick that returns, so the rest of it would only delay that brick's heal. */
+export function untilSuperseded(
+  inner: Pace,
+  hasBrickReturned: () => Promise<boolean>,
+  now: () => number = () => performance.now(),
+): Pace {
+  let checkedAt = now();
+  return {
+    ...inner,
+    rest: async () => {
+      await inner.rest();
+      if (now() - checkedAt < supersededCheckMs) return;
+      checkedAt = now();
+      if (await hasBrickReturned()) throw new Superseded('A further brick has returned. The comparison starts again.');
+    },
+  };
+}

@@ -8,7 +8,7 @@ import {writeDurably} from '../../base/system/write-durably.ts';
 import {brickAttributes as attributes} from './attributes.ts';
 import {compareCopies, type Difference} from './compare-copies.ts';
 import {stopWarningClients, warnClients} from './heal-index.ts';
-import {listOf, log, pace, setting} from './helper-process.ts';
+import {listOf, log, pace, Superseded, setting, untilSuperseded} from './helper-process.ts';
 import {holdBrick} from './hold-brick.ts';
 import {markSuspects} from './mark-suspects.ts';
 import {mountedVolume} from './mounted-volume.ts';
@@ -84,8 +84,14 @@ async function compareAll({bricks}: ReplicaSet, flushedAt: number | undefined): 
   let compared: readonly Brick[] = [];
   const isWorthComparing = (serving: readonly Brick[]): boolean =>
     serving.length >= (flushedAt === undefined ? bricks.length : 2) && serving.some((one) => !compared.includes(one));
-  const compare = async (copies: readonly Copy[]): Promise<void> => {
-    for await (const difference of compareCopies({...shared, copies, pace: pace(flushedAt === undefined)})) {
+  const connectedAmong = async (candidates: readonly Brick[]): Promise<readonly Brick[]> => {
+    const links = await Promise.all(candidates.map((brick) => isConnected(mount, brick)));
+    return candidates.filter((_brick, index) => links[index]);
+  };
+  const compare = async (copies: readonly Copy[], absent: readonly Brick[]): Promise<void> => {
+    const hasReturned = async (): Promise<boolean> => (await connectedAmong(absent)).length > 0;
+    const ownPace = untilSuperseded(pace(flushedAt === undefined), hasReturned);
+    for await (const difference of compareCopies({...shared, copies, pace: ownPace})) {
       const name = printable(difference.path);
       if (differences.size < maxLoggedPaths) log(`${difference.isRepaired ? 'Repairing' : 'Cannot repair'} ${name}`);
       differences.set(difference.path, difference);
@@ -95,12 +101,12 @@ async function compareAll({bricks}: ReplicaSet, flushedAt: number | undefined): 
     for (let waitMs = 500; compared.length < bricks.length; waitMs = Math.min(2 * waitMs, 4_000)) {
       await sleep(waitMs);
       if (!(await isMounted(mount)) || !(await responds({root: mount}))) continue;
-      const links = await Promise.all(bricks.map((brick) => isConnected(mount, brick)));
-      const connected = bricks.filter((_brick, index) => links[index]);
+      const connected = await connectedAmong(bricks);
+      const absent = bricks.filter((brick) => !connected.includes(brick));
       if (!isWorthComparing(connected)) continue;
       await withViews(flushedAt === undefined ? 'compare' : 'settle', connected, async (copies) => {
         const serving = copies.map(({brick}) => brick);
-        if (!isWorthComparing(serving) || !(await whileConnected(copies, () => compare(copies)))) return;
+        if (!isWorthComparing(serving) || !(await whileConnected(copies, () => compare(copies, absent)))) return;
         compared = serving;
         log(`Compared the bricks of ${serving.map(({host}) => host).join(', ')}. Differences: ${differences.size}`);
       });
@@ -113,13 +119,17 @@ async function compareAll({bricks}: ReplicaSet, flushedAt: number | undefined): 
   return [...differences.values()];
 }
 
-/** Returns false if a brick disconnected during the work. */
+/** Returns false if a brick disconnected or returned during the work. */
 async function whileConnected(copies: readonly Copy[], work: () => Promise<void>): Promise<boolean> {
   const allRespond = async (): Promise<boolean> => (await Promise.all(copies.map(responds))).every(Boolean);
   try {
     await work();
     return await allRespond();
   } catch (thrown) {
+    if (thrown instanceof Superseded) {
+      log(thrown.message);
+      return false;
+    }
     const isDisconnection = /ENOTCONN|not connected/.test(String(thrown));
     if (!isDisconnection && (await allRespond())) throw thrown;
     log('A brick disconnected before the work was finished.');
