@@ -34,6 +34,8 @@ export function volumeOptions(config: ClusterConfig): readonly (readonly [string
     ['cluster.heal-timeout', '60'],
     // A heal of a small file mostly waits for its round trips, and the daemon heals one file at a time by default.
     ['cluster.shd-max-threads', '4'],
+    // A brick serves all heals and listings of all controllers with its threads of the least priority, by default one.
+    ['performance.least-prio-threads', '8'],
     ['cluster.favorite-child-policy', 'none'],
     // Copies can differ without Gluster's knowledge until they are compared. With this option every host reads a file
     // from the same brick, chosen by its GFID, and so the same content.
