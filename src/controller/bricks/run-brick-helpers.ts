@@ -13,10 +13,12 @@ import {holdBrick} from './hold-brick.ts';
 import {markSuspects} from './mark-suspects.ts';
 import {mountedVolume} from './mounted-volume.ts';
 import {type Brick, type ReplicaSet, readReplicaSet} from './replica-set.ts';
+import {takeTurns} from './take-turns.ts';
 import {glusterdState, isConnected, isMounted, responds, withViews} from './views.ts';
 import {type Copy, printable} from './walk.ts';
 
 const maxLoggedPaths = 100;
+const maxTurnWaitMs = 600_000;
 
 /** Runs before glusterd after an unclean boot. */
 export async function runHoldBrick(): Promise<number> {
@@ -97,19 +99,22 @@ async function compareAll({bricks}: ReplicaSet, flushedAt: number | undefined): 
       differences.set(difference.path, difference);
     }
   };
+  const round = (connected: readonly Brick[]): Promise<void> =>
+    withViews(flushedAt === undefined ? 'compare' : 'settle', connected, async (copies) => {
+      const serving = copies.map(({brick}) => brick);
+      const absent = bricks.filter((brick) => !connected.includes(brick));
+      if (!isWorthComparing(serving) || !(await whileConnected(copies, () => compare(copies, absent)))) return;
+      compared = serving;
+      log(`Compared the bricks of ${serving.map(({host}) => host).join(', ')}. Differences: ${differences.size}`);
+    });
+  const inTurn = takeTurns(`${mount}/.hpcha/settle.lock`, maxTurnWaitMs);
   try {
     for (let waitMs = 500; compared.length < bricks.length; waitMs = Math.min(2 * waitMs, 4_000)) {
       await sleep(waitMs);
       if (!(await isMounted(mount)) || !(await responds({root: mount}))) continue;
       const connected = await connectedAmong(bricks);
-      const absent = bricks.filter((brick) => !connected.includes(brick));
       if (!isWorthComparing(connected)) continue;
-      await withViews(flushedAt === undefined ? 'compare' : 'settle', connected, async (copies) => {
-        const serving = copies.map(({brick}) => brick);
-        if (!isWorthComparing(serving) || !(await whileConnected(copies, () => compare(copies, absent)))) return;
-        compared = serving;
-        log(`Compared the bricks of ${serving.map(({host}) => host).join(', ')}. Differences: ${differences.size}`);
-      });
+      await (flushedAt === undefined ? round(connected) : inTurn(() => round(connected)));
     }
   } catch (thrown) {
     await writeFile(comparisonFailedFile, '');
