@@ -169,7 +169,9 @@ describe('the overview of a researcher', () => {
   });
 
   it('has the disk usage of their directory on the volume', async () => {
-    const home = String((await researcher.visitor.expect(200, 'GET', '/api/files/roots')).field(0, 'path'));
+    // A helper keeps the record that it found at its start, so no request to Files may come before the measurement.
+    const home = '/mnt/glusterfs/home/hana';
+    await on('server1', `install -d -o hana -g hana -m 700 ${home}`);
     const write = `mkdir -p ${home}/data && dd if=/dev/urandom of=${home}/data/file bs=1M count=4 conv=fsync`;
     await on('server1', `runuser -u hana -- sh -c '${write}'`);
     // A controller that measured the directory before this write would report that figure until its next walk.

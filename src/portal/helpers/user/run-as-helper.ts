@@ -136,7 +136,12 @@ export async function serveAs(options: AsHelperOptions): Promise<number> {
   const now = (): number => Date.now();
   // Only root can open the record, which has the usage of all users.
   const usageFd = existsSync(diskUsageFile) ? openSync(diskUsageFile, 'r') : undefined;
-  const readUsageRecord = () => (usageFd === undefined ? undefined : parseUsageRecord(readFileSync(usageFd, 'utf8')));
+  let usageRecord: UsageRecord | undefined;
+  // A second read of the descriptor would begin at its end.
+  const readUsageRecord = (): UsageRecord | undefined => {
+    if (usageFd !== undefined) usageRecord ??= parseUsageRecord(readFileSync(usageFd, 'utf8'));
+    return usageRecord;
+  };
   const carry = {settings, now, mustBeMounted: options.mustBeMounted ?? true, readUsageRecord};
   const wire = new Wire(stdioStream());
   await serveConnection(wire, {
