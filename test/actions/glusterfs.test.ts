@@ -168,6 +168,8 @@ features.cache-invalidation-timeout: 600
 performance.cache-invalidation: on
 cluster.self-heal-daemon: on
 cluster.heal-timeout: 60
+cluster.shd-max-threads: 4
+performance.least-prio-threads: 8
 cluster.server-quorum-type: server
 cluster.quorum-type: auto
 cluster.granular-entry-heal: on

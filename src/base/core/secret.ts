@@ -1,6 +1,6 @@
 // Secret values and references to them. A value prints as ••• everywhere. Plans and run logs contain only references.
 
-import {createHash, X509Certificate} from 'node:crypto';
+import {createHash} from 'node:crypto';
 import {tokenKey, tokenSeed} from './token-key.ts';
 
 const inspectSymbol = Symbol.for('nodejs.util.inspect.custom');
@@ -109,7 +109,7 @@ function inForm(value: string, form: SecretForm): string {
     case 'ssh-public':
       return sshPublicKey(value);
     case 'certificate':
-      return new X509Certificate(value).toString();
+      return `${/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/.exec(value)?.[0] ?? ''}\n`;
     case 'sha256':
       return createHash('sha256').update(value).digest('hex');
     case 'mysql-native':
