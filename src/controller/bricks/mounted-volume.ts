@@ -1,11 +1,10 @@
 // What comparisons and repairs do through the controller's own mount of the volume, and through Gluster's commands.
 
-import {spawn} from 'node:child_process';
-import {once} from 'node:events';
 import {lstat, mkdir, open, writeFile} from 'node:fs/promises';
 import {HpchaError} from '../../base/core/error.ts';
 import {systemCode} from '../../base/core/system-code.ts';
 import {runProcess} from '../../base/system/run-process.ts';
+import {withFileLock} from './file-lock.ts';
 import {readFlags} from './first-difference.ts';
 import type {Brick} from './replica-set.ts';
 import {type Copy, pathIn, printable, unlessAbsent} from './walk.ts';
@@ -98,17 +97,10 @@ async function takeVersion(volume: string, {host, path: brickPath}: Brick, path:
   throw new HpchaError({code: 'command', where: printable(path), what});
 }
 
-/** The lock ends with the standard input of its holder, and so also when this process is killed. */
 async function exclusively<T>(lock: string, work: () => Promise<T>): Promise<T> {
   await writeFile(lock, '', {flag: 'a', mode: 0o600});
-  const holder = spawn('flock', [lock, 'sh', '-c', 'echo; exec cat'], {stdio: ['pipe', 'pipe', 'inherit']});
-  const closed = once(holder, 'close');
-  const isLocked = await Promise.race([once(holder.stdout, 'data').then(() => true), closed.then(() => false)]);
-  if (!isLocked) throw new Error(`could not lock ${lock}`);
-  try {
-    return await work();
-  } finally {
-    holder.stdin.end();
-    await closed;
-  }
+  return withFileLock([lock], (outcome) => {
+    if (outcome !== 'held') throw new Error(`could not lock ${lock}`);
+    return work();
+  });
 }

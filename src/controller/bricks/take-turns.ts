@@ -1,8 +1,7 @@
 // After an outage of all controllers, each one compares the same bricks. Together they would slow down the heal, the
 // portal and each other, so they take turns. Comparisons are also correct without this.
 
-import {spawn} from 'node:child_process';
-import {once} from 'node:events';
+import {withFileLock} from './file-lock.ts';
 
 const lockedExitCode = 75;
 
@@ -12,20 +11,11 @@ const lockedExitCode = 75;
  */
 export function takeTurns(lock: string, maxWaitMs: number): (work: () => Promise<void>) => Promise<void> {
   let waitingSince: number | undefined;
-  return async (work) => {
-    const argv = ['--nonblock', `--conflict-exit-code=${lockedExitCode}`, lock, 'sh', '-c', 'echo; exec cat'];
-    // The lock ends with the standard input of its holder, and so also when this process is killed.
-    const holder = spawn('flock', argv, {stdio: ['pipe', 'pipe', 'inherit']});
-    const closed = once(holder, 'close');
-    await Promise.race([once(holder.stdout, 'data'), closed]);
-    try {
+  return (work) =>
+    withFileLock(['--nonblock', `--conflict-exit-code=${lockedExitCode}`, lock], async (outcome) => {
       waitingSince ??= performance.now();
-      if (holder.exitCode === lockedExitCode && performance.now() - waitingSince < maxWaitMs) return;
+      if (outcome === lockedExitCode && performance.now() - waitingSince < maxWaitMs) return;
       waitingSince = undefined;
       await work();
-    } finally {
-      holder.stdin.destroy();
-      await closed;
-    }
-  };
+    });
 }
