@@ -5,7 +5,7 @@ import {expect, it, onTestFinished} from 'vitest';
 import {deployedLab} from '../lab/support/deployed-lab.ts';
 import {controllers, slurmOn} from '../lab/support/slurm-lease.ts';
 
-const minutes = Number(process.env['HPCHA_TEST_LOAD_MINUTES'] ?? 10);
+const minutes = Number(process.env['HPCHA_TEST_LOAD_MINUTES'] ?? 20);
 const loadMs = minutes * 60_000;
 const unit = 'hpcha-test-load';
 /** One busy loop per CPU, and a writer that keeps the disk of etcd and of Slurm's state full of unsynced data. */
