@@ -95,7 +95,7 @@ function newPool(address: GaleraAddress, host: string): Pool {
     database: address.database,
     user: address.user,
     password: address.password.reveal(),
-    // A certificate names the address for replication, which need not be this one. So only its CA is verified.
+    // A certificate names the server's replication IP, which need not be `host`. So only its CA is verified.
     ...(!isLoopback(host) && {ssl: {ca: [...address.authorities]}}),
     connectTimeout: connectMs,
     connectionLimit: 4,

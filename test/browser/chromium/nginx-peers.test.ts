@@ -53,7 +53,7 @@ async function startFront(peerIdentity: Secret) {
 }
 
 describe.runIf(canBrowse)('nginx, while its own service is down,', () => {
-  it('passes a request on unchanged, with the address of its client', async () => {
+  it('passes a request on unchanged, with the IP address of its client', async () => {
     const {received, signIn} = await startFront(identity);
     expect(String((await signIn()).body)).toBe('from the peer');
     expect(received).toMatchObject([
