@@ -55,6 +55,22 @@ it('keeps the old controller a standby when it returns', async () => {
   expect(await output('server2', 'pgrep -x slurmctld')).toBe('');
 });
 
+it('warns of a job that the queue has lost, until that is acknowledged', async () => {
+  const state = await site.on('server1', "scontrol show config | sed -n 's/^StateSaveLocation *= //p'");
+  const whileStopped = (command: string) =>
+    site.on('server1', `systemctl stop slurmctld && ${command} && systemctl start slurmctld`);
+  await whileStopped(`cp ${state}/job_state /root/older`);
+  await expect.poll(queue, soon).toBe(before);
+  const id = await site.on('node001', 'sbatch --parsable --exclusive -o /dev/null -D /tmp --wrap true');
+  await expect.poll(() => output('server1', 'sacct -n -P -a -X -s PENDING -o JobIDRaw'), soon).toBe(id);
+  await whileStopped(`cat /root/older >${state}/job_state`);
+
+  await expect.poll(slurmCodes, soon).toContain('SlurmJobsVanished');
+  expect(await site.run('acknowledge-lost-jobs')).toContain(id);
+  await expect.poll(slurmCodes, soon).toEqual(['SlurmManualFailover']);
+  expect(await queue()).toBe(before);
+});
+
 it('brings Slurm back without a command after both controllers lost power', async () => {
   await Promise.all(hosts.map((host) => site.lab.poweroff(host)));
   await Promise.all(hosts.map((host) => site.lab.poweron(host)));

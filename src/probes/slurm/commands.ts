@@ -5,7 +5,7 @@ import {slurmBinDirectory} from '../../base/core/slurm-conf.ts';
 import {leasePaths} from '../../base/core/slurm-lease.ts';
 import {manualFailover} from '../../base/core/slurm-manual-failover.ts';
 import {includedPath, slurmConfigDirectory} from '../../base/core/written-files.ts';
-import {slurmClusterName} from '../../engine/config/hosts.ts';
+import {hasSlurmLease, slurmClusterName} from '../../engine/config/hosts.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
 import {slurmStateDirectory} from '../../engine/config/storage.ts';
 import {grepTargets} from '../option-files.ts';
@@ -187,10 +187,11 @@ export function slurmAccountingCommand(slurm: SlurmLocation): ReadCommand {
 /**
  * Lists the jobs that are running according to the accounting. `sacctmgr show runawayjobs` cannot serve as a probe,
  * because it changes the database before it asks whether to commit. Both commands run as root, so that PrivateData
- * hides no job from either.
+ * hides no job from either. Without a lease, pending jobs are listed too, because nothing else notices their loss.
  */
-export function slurmOpenRecordsCommand(slurm: SlurmLocation): ReadCommand {
-  const argv = [slurmProgram(slurm, 'sacct'), '-n', '-P', '-a', '-X', '-s', 'RUNNING', '-o', 'JobIDRaw'] as const;
+export function slurmOpenRecordsCommand(config: ClusterConfig): ReadCommand {
+  const states = hasSlurmLease(config) ? 'RUNNING' : 'RUNNING,PENDING';
+  const argv = [slurmProgram(config.slurm, 'sacct'), '-n', '-P', '-a', '-X', '-s', states, '-o', 'JobIDRaw'] as const;
   return defineCommand('slurm-open-records', argv, {privileged: true, timeoutMs: 1500});
 }
 
@@ -282,7 +283,7 @@ export function slurmCommands(config: ClusterConfig): readonly ReadCommand[] {
     slurmGpusCommand(slurm),
     slurmQueueCommand(slurm),
     slurmAccountingCommand(slurm),
-    slurmOpenRecordsCommand(slurm),
+    slurmOpenRecordsCommand(config),
     slurmJobIdsCommand(slurm),
     slurmJobsCommand(slurm),
     slurmBegunJobsCommand(slurm),

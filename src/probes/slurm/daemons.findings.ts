@@ -205,6 +205,20 @@ export const slurmDaemonRecords = defineFindings({
       },
     },
   },
+  SlurmJobsVanished: {
+    en: 'Jobs that are running or pending according to the accounting are no longer in the queue ({count}): {jobs}',
+    ko: '어카운팅에는 실행 중이거나 대기 중인 작업이 큐에서 사라졌습니다({count}개): {jobs}',
+    rule: {
+      en: 'Warning in place of SlurmRunawayJobs if Slurm has no automatic failover. Pending jobs count too, unless they were never eligible to start.',
+      ko: '경고: Slurm이 자동으로 페일오버하지 않는 클러스터에서 SlurmRunawayJobs 대신 보고됩니다. 시작할 자격을 얻은 적이 있는 대기 작업도 포함합니다.',
+    },
+    advice: {
+      remedy: {
+        en: 'Find the owners with `sacct -j`, and ask them to submit again what did not finish. Then run `hpcha-tui acknowledge-lost-jobs`.',
+        ko: '`sacct -j`로 소유자를 찾아 끝나지 않은 작업을 다시 제출하도록 알리십시오. 그런 다음 `hpcha-tui acknowledge-lost-jobs`를 실행하십시오.',
+      },
+    },
+  },
   SlurmAccountingLocalhost: {
     en: 'AccountingStorageHost is localhost, so after a failover accounting goes to another slurmdbd or to none',
     ko: 'AccountingStorageHost가 localhost여서 페일오버 후에는 다른 slurmdbd에 기록되거나 기록되지 않습니다',

@@ -7,6 +7,7 @@ import {readingValue} from '../../base/core/reading.ts';
 import {isRunning} from '../../base/core/service.ts';
 import type {SlurmHost, SlurmView} from '../../engine/cluster/slurm.ts';
 import {hostNamed} from '../../engine/cluster/slurm.ts';
+import {hasSlurmLease} from '../../engine/config/hosts.ts';
 import {conditionDurationMs} from '../debounce.ts';
 import type {JudgeInput} from '../judge-types.ts';
 import {defaultMaxJobCount} from './obstacles.ts';
@@ -19,7 +20,7 @@ export function judgeAccounting(input: JudgeInput, view: SlurmView): readonly Fi
     ...down.map(dbdDown),
     ...judgeDbdResponse(view, cluster),
     ...judgeQueue(input, view, cluster),
-    ...judgeRunaways(cluster),
+    ...judgeRunaways(input, cluster),
     ...judgeLayout(view),
   ];
 }
@@ -89,18 +90,19 @@ function judgeQueue(input: JudgeInput, view: SlurmView, cluster: SlurmClusterFac
   ];
 }
 
-/** This is no fault of a service, and `report` leaves these jobs out. Slurm's own reports keep charging them. */
-function judgeRunaways(cluster: SlurmClusterFacts | null): readonly Finding[] {
+/** With a lease, the supervisor reports lost jobs itself. Without one, their open records are the only trace. */
+function judgeRunaways({config}: JudgeInput, cluster: SlurmClusterFacts | null): readonly Finding[] {
   const {count = 0, ids = []} = cluster?.runaways ?? {};
   if (count === 0) return [];
   return [
     {
-      code: 'SlurmRunawayJobs',
-      level: 'info',
+      ...(hasSlurmLease(config)
+        ? ({code: 'SlurmRunawayJobs', level: 'info'} as const)
+        : ({code: 'SlurmJobsVanished', level: 'warning'} as const)),
       where: 'cluster',
       service: 'slurm',
       params: {count, jobs: `${ids.join(', ')}${count > ids.length ? ', …' : ''}`},
-      evidence: {command: 'sacct -a -X -s RUNNING; squeue -a -t all', raw: ids.join('\n')},
+      evidence: {command: 'sacct -a -X -s RUNNING,PENDING; squeue -a -t all', raw: ids.join('\n')},
       remedy: 'acknowledge-lost-jobs',
     },
   ];

@@ -1,4 +1,4 @@
-// Finds runaway jobs: those that are running according to the accounting, although slurmctld does not know them.
+// Finds runaway jobs: those that have not ended according to the accounting, although slurmctld does not know them.
 
 import type {SlurmClusterFacts} from '../../base/core/facts/slurm.ts';
 import type {ReadCommand} from '../../base/core/read-command.ts';
@@ -26,9 +26,10 @@ const intervalWhileFoundMs = 20_000;
  */
 export async function beginRunawayCheck(
   reader: HostReader,
-  {config: {slurm}, before, now}: Context,
+  {config, before, now}: Context,
   signal: AbortSignal,
 ): Promise<(summary: Summary) => Promise<Runaways>> {
+  const {slurm} = config;
   const earlier = before?.runaways;
   const unchanged = earlier === undefined ? {} : {runaways: earlier};
   const isDue = earlier === undefined || now - earlier.at >= (earlier.count > 0 ? intervalWhileFoundMs : intervalMs);
@@ -37,7 +38,7 @@ export async function beginRunawayCheck(
     completeStdout((await reader.readAll([command], signal))[0])
       ?.split('\n')
       .filter((line) => /^\d+$/.test(line));
-  const open = await readIds(slurmOpenRecordsCommand(slurm));
+  const open = await readIds(slurmOpenRecordsCommand(config));
   return async (summary) => {
     // The end of a job may still be among the messages that slurmctld has queued for slurmdbd.
     if (open === undefined || (summary.dbdQueue ?? 0) > 0 || countJobs(summary) > maxJobs) return unchanged;

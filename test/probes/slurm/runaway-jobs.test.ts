@@ -11,22 +11,28 @@ import {labConfig} from '../../support/lab-config.ts';
 const config = labConfig();
 const printed = (ids) => ({exitCode: 0, stdout: ids.map((id) => `${id}\n`).join(''), stderr: ''});
 
-async function scene(accounting, queue) {
+async function scene(accounting, queue, config = labConfig(), states = 'RUNNING') {
   const transcript = transcriptOf('slurm', 'healthy');
   for (const {looks} of Object.values(transcript.hosts)) {
-    looks['sacct -n -P -a -X -s RUNNING -o JobIDRaw'] = printed(accounting);
+    looks[`sacct -n -P -a -X -s ${states} -o JobIDRaw`] = printed(accounting);
     looks['squeue -h -a -t all -o %A'] = queue;
   }
   const snapshot = await snapshotOf('slurm', transcript, config);
   const {findings} = judgeSlurm({snapshot, config, history: []});
-  return {snapshot, finding: findings.find(({code}) => code === 'SlurmRunawayJobs')};
+  return {snapshot, finding: findings.find(({code}) => ['SlurmRunawayJobs', 'SlurmJobsVanished'].includes(code))};
 }
 
 it('status names a job that runs only in the accounting, and acknowledge-lost-jobs closes it', async () => {
   const {snapshot, finding} = await scene([7, 8], printed([8, 9]));
-  expect(finding).toMatchObject({params: {count: 1, jobs: '7'}, remedy: 'acknowledge-lost-jobs'});
+  expect(finding).toMatchObject({level: 'info', params: {count: 1, jobs: '7'}, remedy: 'acknowledge-lost-jobs'});
   const {plan} = planAcknowledgeLostJobs({snapshot, config, input: {}, overrides: []});
   expect(plan.steps.map(({operation}) => operation.argv.join(' '))).toEqual(['sacctmgr --immediate show runawayjobs']);
+});
+
+it('without a lease, running and pending jobs that have left the queue are a warning', async () => {
+  const two = {...config, nodes: {...config.nodes, controllers: config.nodes.controllers.slice(1)}};
+  const {finding} = await scene([7, 8, 9], printed([8]), two, 'RUNNING,PENDING');
+  expect(finding).toMatchObject({code: 'SlurmJobsVanished', level: 'warning', params: {count: 2, jobs: '7, 9'}});
 });
 
 it('no job is called a runaway if the queue could not be read', async () => {

@@ -140,8 +140,8 @@ export type SlurmClusterFacts = {
   /** The number of accounting messages that slurmctld has queued for slurmdbd, or null if it is not reported. */
   readonly dbdQueue: number | null;
   /**
-   * The jobs that were running according to the accounting at that time, and unknown to slurmctld. `ids` has the first
-   * of them. It is absent if no comparison has been possible.
+   * The jobs that had not ended according to the accounting at that time, and were unknown to slurmctld. `ids` has the
+   * first of them. It is absent if no comparison has been possible.
    */
   readonly runaways?: {readonly at: Instant; readonly count: number; readonly ids: readonly string[]};
   /** When slurmdbd last responded. It is absent if slurmdbd does not respond or was not queried. */
