@@ -1,9 +1,11 @@
 // `npm run bench -- --slurm`: Slurm's commands with replication, beside a slurmctld with its state on a local disk.
+// It leaves the lab's queue full, because cancelling so many separate jobs takes longer than a new lab.
 
 import {readFileSync} from 'node:fs';
 import {join} from 'node:path';
 import type {Lab} from '../../src/lab/handle.ts';
 import {runOnHost} from '../run-on-host.ts';
+import {queueFiller} from './queue-jobs.ts';
 import {failoverMs} from './slurm-failover.ts';
 import {line, measureInterleaved, row} from './table.ts';
 
@@ -50,18 +52,15 @@ export async function slurmFigures(lab: Lab, maxJobs: number): Promise<void> {
     for (const query of ['squeue', 'sinfo']) await compare(`${query} with 1,000 jobs`, 1.1, query, 30);
     const capacity = Number(/^MaxJobCount\s*= (\d+)/m.exec(await on('scontrol show config; true'))?.[1]);
     const hasLargeJobs = Math.min(maxJobs, capacity) < 100_000;
-    const filler = hasLargeJobs ? `LARGE=$(head -c 75000 /dev/urandom | base64) ${submit}` : submit;
+    const fill = await queueFiller(lab, host);
     for (const {jobs, times} of longQueues) {
       const what = `one sbatch with ${jobs.toLocaleString('en')} jobs`;
       if (jobs > Math.min(maxJobs, capacity)) {
         line(what, `not measured: it needs --jobs=${jobs}, and as much in slurm.options.MaxJobCount`);
         continue;
       }
-      for (const prefix of ['', `export ${reference}; `]) {
-        // Slurm also counts the jobs that have just ended, and the measurement adds 100.
-        const queued = Number(await on(`${prefix}squeue -h -t all -o %i | wc -l`));
-        await on(prefix + repeated(filler, jobs - 300 - queued, 100));
-      }
+      // The measurement and the user checks add some.
+      for (const variables of ['', reference]) await fill(variables, jobs - 300, hasLargeJobs ? 100_000 : 0);
       await compare(what, times, submit, 20);
     }
     await on(
@@ -79,6 +78,6 @@ export async function slurmFigures(lab: Lab, maxJobs: number): Promise<void> {
       most: baseline + failoverMarginMs,
     });
   } finally {
-    await on('systemctl stop reference-slurmctld; rm -rf /var/tmp/reference; scancel --name=bench');
+    await on('systemctl stop reference-slurmctld; rm -rf /var/tmp/reference');
   }
 }

@@ -12,11 +12,11 @@ import {slurmEnvironment} from '../../src/base/core/slurm/runner.ts';
 import {usageArgs} from '../../src/engine/report/read-usage.ts';
 import type {Lab} from '../../src/lab/handle.ts';
 import {loadAccountingSql} from '../../test/long/support/accounting-rows.ts';
-import {offerPackages} from '../../test/long/support/offer-packages.ts';
 import {fakeRunner} from '../../test/support/slurm-runner.ts';
 import {runOnHost} from '../run-on-host.ts';
 import {arrayFigure} from './array-figure.ts';
 import {run, sshOptions} from './command-figures.ts';
+import {queueFiller} from './queue-jobs.ts';
 import {buildBaseline, keyFigure} from './screen-figures.ts';
 import {reference, startReference} from './slurm-figures.ts';
 import {measureInterleaved, quantile, row} from './table.ts';
@@ -52,10 +52,8 @@ async function memoryFigure(lab: Lab): Promise<void> {
 
 async function queueReferenceJobs(lab: Lab, jobs: number): Promise<string> {
   const host = await startReference(lab);
-  await offerPackages(lab, [host], ['libslurm-perl']);
-  await on(lab, host, 'apt-get install -y --no-install-recommends libslurm-perl');
-  const loader = readFileSync(join(import.meta.dirname, 'queue-jobs.pl'), 'utf8');
-  await on(lab, host, `export ${reference}; perl - $(squeue -h -o %i | wc -l) ${jobs - 1}`, loader);
+  const fill = await queueFiller(lab, host);
+  await fill(reference, jobs);
   // Only the console's pages set this variable, so the probes still query the real slurmctld.
   const wrapper = `#!/bin/sh\n[ -z "$SLURM_BITSTR_LEN" ] || export ${reference}\nexec /usr/bin/squeue "$@"\n`;
   const conf = await on(lab, host, 'cat /var/tmp/reference/slurm.conf');
