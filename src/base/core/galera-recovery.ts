@@ -23,7 +23,7 @@ export const heldFile = '/run/hpcha/galera-held';
 
 /**
  * The nice value of MariaDB and of its recovery. After an outage, everything else on a controller starts, retries or
- * probes at the same time, and waits for the database. So it runs ahead of them, but behind the daemons that keep the
- * Slurm lease.
+ * probes at the same time, and waits for the database. So it runs ahead of them, also of the many threads of a brick
+ * that heals, but behind the daemons that keep the Slurm lease.
  */
-export const galeraNice = -5;
+export const galeraNice = -9;
