@@ -4,6 +4,7 @@
 import {readFileSync} from 'node:fs';
 import {join} from 'node:path';
 import type {Lab} from '../../src/lab/handle.ts';
+import {untilCalm} from '../../test/lab/support/cli.ts';
 import {runOnHost} from '../run-on-host.ts';
 import {queueFiller} from './queue-jobs.ts';
 import {failoverMs} from './slurm-failover.ts';
@@ -25,9 +26,16 @@ const longQueues = [
 /** A failover may take this much longer than the reference needs to load the same queue. */
 const failoverMarginMs = 6000;
 
+/** The target for a failover with a short queue. */
+const failoverTargetMs = 5000;
+
+async function activeController(lab: Lab): Promise<string> {
+  return /at (\S+) is UP/.exec(await runOnHost(lab, 'server1', 'scontrol ping; true'))?.[1] ?? 'server1';
+}
+
 /** Returns the controller of the active slurmctld, on which the reference runs too. */
 export async function startReference(lab: Lab): Promise<string> {
-  const host = /at (\S+) is UP/.exec(await runOnHost(lab, 'server1', 'scontrol ping; true'))?.[1] ?? 'server1';
+  const host = await activeController(lab);
   const input = readFileSync(join(import.meta.dirname, 'reference-slurmctld.sh'), 'utf8');
   await runOnHost(lab, host, `systemctl -q is-active reference-slurmctld || sh -s ${referencePort}`, {input});
   return host;
@@ -35,6 +43,9 @@ export async function startReference(lab: Lab): Promise<string> {
 
 /** A long queue is measured only if it has at most `maxJobs`, and if the cluster's MaxJobCount allows it. */
 export async function slurmFigures(lab: Lab, maxJobs: number): Promise<void> {
+  const downtimeMs = await failoverMs(lab, await activeController(lab));
+  row({what: 'a failover with an empty queue', value: downtimeMs, unit: 'ms', most: failoverTargetMs});
+  await untilCalm(lab.config, 600_000);
   const host = await startReference(lab);
   const on = (command: string): Promise<string> => runOnHost(lab, host, command, {timeoutMs: 7_200_000});
   const repeated = (command: string, count: number, processes: number): string =>
