@@ -3,7 +3,7 @@
 import * as fs from 'node:fs';
 import {dirname} from 'node:path';
 import fc from 'fast-check';
-import {describe, expect, it} from 'vitest';
+import {describe, expect, it, vi} from 'vitest';
 import {automaticWinner, losersOf, type NameVersion} from '../../src/controller/bricks/choose-version.ts';
 import {mountedVolume} from '../../src/controller/bricks/mounted-volume.ts';
 import {removeNamelessHandle} from '../../src/controller/bricks/nameless-handles.ts';
@@ -114,10 +114,22 @@ describe('a file whose GFIDs differ', () => {
   });
 });
 
-it('different directories are left to the operator, and are kept with their content when one is chosen', async () => {
+it('an empty directory that an isolated controller made gives way to the other one', async () => {
+  const {repair, on} = volumeOf();
+  for (const index of [0, 1]) fs.mkdirSync(on(index, '/work'));
+  fs.writeFileSync(on(1, '/work/file'), 'inside');
+  fs.utimesSync(on(0, '/work'), 1000, 1000);
+  const takeVersion = vi.fn();
+  const outcomes = await repairDirectories({...repair, volume: {...repair.volume, takeVersion}}, ['']);
+  expect(outcomes).toEqual([{path: '/work', isRepaired: true}]);
+  expect(takeVersion.mock.calls).toEqual([[repair.copies[1].brick, '/work']]);
+});
+
+it('a directory with content is replaced only by the operator, and is then kept', async () => {
   const {repair, on, kept} = volumeOf();
   for (const index of [0, 1]) fs.mkdirSync(on(index, '/work'));
   fs.writeFileSync(on(1, '/work/file'), 'inside');
+  fs.utimesSync(on(1, '/work'), 1000, 1000);
   expect(await repairDirectories(repair, [''])).toEqual([{path: '/work', isRepaired: false}]);
   const volume = {...repair.volume, takeVersion: async () => undefined};
   await expect(settleName({...repair, volume}, '/work', 'a:/brick')).rejects.toThrow('not every brick has it now');

@@ -23,7 +23,7 @@ export function hasOneType(versions: readonly NameVersion[]): boolean {
 
 /**
  * A write is acknowledged only by a majority of the bricks, so their version wins. Without a majority the newest one
- * does. Directories are left to the operator, because a whole tree would vanish from the volume.
+ * does.
  */
 export function automaticWinner(
   versions: readonly NameVersion[],
@@ -31,7 +31,7 @@ export function automaticWinner(
 ): NameVersion | undefined {
   const [bricks] = sets;
   if (bricks === undefined || sets.length > 1 || !hasOneType(versions)) return undefined;
-  const candidates = versions.filter(({copy, type}) => !copy.brick.isArbiter && type !== 'directory');
+  const candidates = versions.filter(({copy}) => !copy.brick.isArbiter);
   const hasMajority = ({id}: NameVersion): boolean =>
     2 * versions.filter((other) => other.id === id).length > bricks.length;
   return candidates.find(hasMajority) ?? candidates.toSorted((a, b) => Number(b.mtimeNs - a.mtimeNs))[0];

@@ -43,8 +43,9 @@ export async function repairDirectories(repair: Repair, directories: readonly st
       const versions = await readVersions(repair.copies, path);
       if (identities(versions) !== identities(before)) continue;
       const winner = automaticWinner(versions, repair.sets);
-      if (winner !== undefined) await takeVersion(repair, path, versions, winner);
-      outcomes.push({path, isRepaired: winner !== undefined});
+      const isAutomatic = winner !== undefined && !(await hasTree(losersOf(versions, winner), path));
+      if (isAutomatic) await takeVersion(repair, path, versions, winner);
+      outcomes.push({path, isRepaired: isAutomatic});
     } catch (thrown) {
       if (!isHpchaError(thrown)) throw thrown;
       repair.log(thrown.message);
@@ -52,6 +53,13 @@ export async function repairDirectories(repair: Repair, directories: readonly st
     }
   }
   return outcomes;
+}
+
+/** Only an operator may replace a directory with content, because a whole tree would vanish from the volume. */
+async function hasTree(versions: readonly NameVersion[], path: string): Promise<boolean> {
+  const directories = versions.filter(({type}) => type === 'directory');
+  const listings = await Promise.all(directories.map(({copy}) => namesIn(copy.root, path)));
+  return listings.some((names) => names.length > 0);
 }
 
 /** Takes the version of the brick that the operator has named, as `host:/path`. */
