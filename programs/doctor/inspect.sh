@@ -27,7 +27,7 @@ if [ ! -e /etc/cloud/cloud-init.disabled ] && ! has_block /etc/cloud/templates/h
 fi
 
 synchronized=$(timeout 3 timedatectl show --property=NTPSynchronized --value) && echo "synchronized $synchronized"
-sockets=$(ss -Hltnp) && echo sockets-read && echo "$sockets" | sed -nE 's/^LISTEN +[0-9]+ +[0-9]+ +[^ ]*:([0-9]+) .*users:\(\("([^"]*)".*/listener \1 \2/p'
+sockets=$(ss -Hltnp) && echo sockets-read && echo "$sockets" | sed -nE 's/^LISTEN +[0-9]+ +[0-9]+ +([^ ]*:[0-9]+) .*users:\(\("([^"]*)".*/listener \1 \2/p'
 
 if [ -x /usr/bin/unattended-upgrade ] && [ "$(apt-config dump --format %v APT::Periodic::Unattended-Upgrade | tr -d 0)" ] &&
   ! apt-config dump --format %v%n Unattended-Upgrade::Package-Blacklist | grep -q mariadb; then

@@ -5,7 +5,7 @@ import type {Step} from '../../base/core/plan.ts';
 import type {HostName} from '../../base/core/service.ts';
 import type {Snapshot} from '../../base/core/snapshot.ts';
 import {appPortRanges, formatPortRange} from '../../base/core/web/app-ports.ts';
-import {internalTlsName, maxBodyBytesByService, webServices} from '../../base/core/web/services.ts';
+import {internalTlsName, maxBodyBytesByService, relayAddress, webServices} from '../../base/core/web/services.ts';
 import {nginxSiteFile} from '../../base/core/written-files.ts';
 import {t} from '../../base/text/phrases.ts';
 import {controllersWith} from '../../engine/config/hosts.ts';
@@ -48,6 +48,7 @@ export function proxyFiles(
     services: webServices,
     bodyBytes: maxBodyBytesByService(),
     peers: peers.map(({ip_address}) => ip_address),
+    relay: relayAddress,
     internalTls: {certificate: internalCertificate, name: internalTlsName},
     limits: config.web.rate_limits,
     maxUploadBytes: maxUploadBytes(config),

@@ -15,7 +15,7 @@ export type Inspection = {
   /** cloud-init will remove the cluster's names from /etc/hosts at the next boot. */
   readonly rewritesHostsFile: boolean;
   readonly isClockSynchronized: boolean | null;
-  readonly listeners: readonly {readonly port: number; readonly process: string}[] | null;
+  readonly listeners: readonly {readonly address: string; readonly port: number; readonly process: string}[] | null;
   /** The programs that may restart the cluster's services. */
   readonly restarters: readonly string[];
   readonly mungeChangelog: 'fixed' | 'unfixed' | null;
@@ -41,7 +41,11 @@ export function parseInspection(text: string): Inspection {
     rewritesHostsFile: has('hosts-rewritten'),
     isClockSynchronized: equals('synchronized', 'yes'),
     listeners: has('sockets-read')
-      ? all('listener').map(([port, ...name]) => ({port: Number(port), process: name.join(' ')}))
+      ? all('listener').map(([socket = '', ...name]) => ({
+          address: socket.replace(/:?\d+$/, ''),
+          port: Number(socket.split(':').at(-1)),
+          process: name.join(' '),
+        }))
       : null,
     restarters: all('restarts').flat(),
     mungeChangelog: (['fixed', 'unfixed'] as const).find((state) => state === value('munge-changelog')) ?? null,

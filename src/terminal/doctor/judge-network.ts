@@ -6,7 +6,7 @@ import type {ManagedService} from '../../base/core/service.ts';
 import {leasePorts} from '../../base/core/slurm-lease.ts';
 import {readingOf} from '../../base/core/snapshot.ts';
 import {appPortsOf} from '../../base/core/web/app-ports.ts';
-import {webServices} from '../../base/core/web/services.ts';
+import {relayAddress, webServices} from '../../base/core/web/services.ts';
 import {t} from '../../base/text/phrases.ts';
 import {addressesOf, controllerNamed} from '../../engine/config/hosts.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
@@ -81,11 +81,12 @@ const servicePorts = ({web}: ClusterConfig): readonly ServicePorts[] => [
 export function portFindings(examination: Examination): readonly Finding[] {
   return inspectedControllers(examination).flatMap(({host, listeners}) => {
     if (listeners === null) return notChecked(host, t('ss did not list the sockets'));
+    const others = listeners.filter(({address, process}) => address !== relayAddress || process !== 'nginx');
     const taken = servicePorts(examination.config)
       .filter(([service]) => runs(examination.config, host, service))
       .flatMap(([service, ports, owner]) =>
         ports.flatMap((port) => {
-          const process = listeners.find((each) => each.port === port && !owner.test(each.process))?.process;
+          const process = others.find((each) => each.port === port && !owner.test(each.process))?.process;
           return process === undefined ? [] : {port, process, service};
         }),
       );

@@ -154,6 +154,7 @@ describe('a second setup', () => {
       exitCode: 0,
       output: expect.stringMatching(/^0 changed, \d+ unchanged, 0 failed$/m),
     });
+    expect((await again.ended).output).not.toContain('listens on port');
     expect(await mainPids()).toEqual(before);
   });
 });

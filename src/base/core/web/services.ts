@@ -69,6 +69,9 @@ export type CredentialName =
   | `alert_${number}`
   | `alert_${number}_${'headers' | 'body'}`;
 
+/** At this address, nginx listens on each service's port too, and forwards to the other controllers with TLS. */
+export const relayAddress = '127.0.0.2';
+
 /** The name in the certificate with which every service responds to other controllers. */
 export const internalTlsName = 'hpcha-internal';
 
