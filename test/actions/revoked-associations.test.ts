@@ -3,6 +3,7 @@
 import fc from 'fast-check';
 import {expect, it} from 'vitest';
 import {slurmAccess} from '../../src/actions/people/slurm-access.ts';
+import {slurmPhase} from '../../src/actions/slurm/deploy.ts';
 import {revokeAssociationSteps, revokedAssociationNotes} from '../../src/actions/slurm/revoked-associations.ts';
 import {programText} from '../../src/assets.ts';
 import {associationRecordPath, recordedAssociations} from '../../src/base/core/slurm-associations.ts';
@@ -23,6 +24,9 @@ it('leaves only the account that setup added and the file no longer gives', () =
   const snapshot = surveyed(config, {}, {server2: {slurmAssociations}});
   const steps = revokeAssociationSteps('slurm-limits', snapshot, config);
   expect(steps.map(({on, operation}) => [on, ...operation.argv.slice(-2)])).toEqual([['server2', 'kim', 'biology']]);
+  expect(slurmPhase.plan(snapshot, config).steps).toContainEqual(
+    expect.objectContaining({operation: steps[0].operation}),
+  );
   expect(revokedAssociationNotes(snapshot, config)).toMatchObject([
     {code: 'UsersLeaveSlurmAccount', params: {account: 'biology', users: 'kim'}},
   ]);
