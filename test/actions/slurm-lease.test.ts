@@ -131,8 +131,4 @@ describe('acknowledge-lost-jobs', () => {
     ]);
     expect(commandsOf(plan)).toEqual(['server1: acknowledge-lost-jobs 1800000020']);
   });
-
-  test('is refused where no job was lost', () => {
-    expect(codesOf(planAcknowledgeLostJobs(context(leased())))).toEqual(['SlurmNoLostJobs@cluster']);
-  });
 });

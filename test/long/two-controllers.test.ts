@@ -64,9 +64,12 @@ it('warns of a job that the queue has lost, until that is acknowledged', async (
   const id = await site.on('node001', 'sbatch --parsable --exclusive -o /dev/null -D /tmp --wrap true');
   await expect.poll(() => output('server1', 'sacct -n -P -a -X -s PENDING -o JobIDRaw'), soon).toBe(id);
   await whileStopped(`cat /root/older >${state}/job_state`);
+  await expect.poll(queue, soon).toBe(before);
+  // This job or one of the probe user gets the same ID.
+  await site.on('node001', 'sbatch -Q -H -o /dev/null -D /tmp --wrap true');
 
   await expect.poll(slurmCodes, soon).toContain('SlurmJobsVanished');
-  expect(await site.run('acknowledge-lost-jobs')).toContain(id);
+  await vi.waitFor(() => site.run('acknowledge-lost-jobs'), soon);
   await expect.poll(slurmCodes, soon).toEqual(['SlurmManualFailover']);
   expect(await queue()).toBe(before);
 });

@@ -180,6 +180,16 @@ export const slurmOperationRecords = defineFindings({
     en: ['There are no lost jobs to acknowledge.', 'No action is needed.'],
     ko: ['확인 처리할 유실 작업이 없습니다.', '조치가 필요 없습니다.'],
   }),
+  SlurmQueueNotCompared: refusal({
+    en: [
+      'The queue could not be compared with the accounting, because Slurm is busy or the queue is too long.',
+      'Try again in a moment, or run sacctmgr show runawayjobs on a controller.',
+    ],
+    ko: [
+      'Slurm이 바쁘거나 큐가 너무 길어서 큐를 어카운팅과 비교하지 못했습니다.',
+      '잠시 후 다시 시도하거나 컨트롤러에서 sacctmgr show runawayjobs를 실행하십시오.',
+    ],
+  }),
   SlurmNoRebootProgram: refusal({
     en: [
       'Slurm has no RebootProgram.',

@@ -191,13 +191,14 @@ export function slurmAccountingCommand(slurm: SlurmLocation): ReadCommand {
  */
 export function slurmOpenRecordsCommand(config: ClusterConfig): ReadCommand {
   const states = hasSlurmLease(config) ? 'RUNNING' : 'RUNNING,PENDING';
-  const argv = [slurmProgram(config.slurm, 'sacct'), '-n', '-P', '-a', '-X', '-s', states, '-o', 'JobIDRaw'] as const;
+  const options = ['-n', '-P', '-a', '-X', '-D', '-s', states, '-o', 'JobIDRaw,Submit'];
+  const argv = [slurmProgram(config.slurm, 'sacct'), ...options] as const;
   return defineCommand('slurm-open-records', argv, {privileged: true, timeoutMs: 1500});
 }
 
-/** Lists every job that slurmctld knows, including those that have just finished. */
+/** Lists the ID and submission time of every job that slurmctld knows, including those that have just finished. */
 export function slurmJobIdsCommand(slurm: SlurmLocation): ReadCommand {
-  const argv = [slurmProgram(slurm, 'squeue'), '-h', '-a', '-t', 'all', '-o', '%A'] as const;
+  const argv = [slurmProgram(slurm, 'squeue'), '-h', '-a', '-t', 'all', '-o', '%A|%V'] as const;
   return defineCommand('slurm-job-ids', argv, {privileged: true, timeoutMs: 1000});
 }
 

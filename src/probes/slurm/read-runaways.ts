@@ -3,6 +3,7 @@
 import type {SlurmClusterFacts} from '../../base/core/facts/slurm.ts';
 import type {ReadCommand} from '../../base/core/read-command.ts';
 import type {Instant} from '../../base/core/reading.ts';
+import {splitRows} from '../../base/core/slurm/rows.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {HostReader} from '../../engine/transport/host.ts';
 import {completeStdout} from '../option-files.ts';
@@ -10,6 +11,8 @@ import {slurmJobIdsCommand, slurmOpenRecordsCommand} from './commands.ts';
 import {countJobs} from './obstacles.ts';
 
 type Context = {readonly config: ClusterConfig; readonly before: SlurmClusterFacts | null; readonly now: Instant};
+/** `submitted` is a local time in ISO 8601. */
+type Job = {readonly id: string; readonly submitted: string};
 type Summary = Pick<SlurmClusterFacts, 'jobsByState' | 'dbdQueue'>;
 type Runaways = Pick<SlurmClusterFacts, 'runaways'>;
 
@@ -34,18 +37,21 @@ export async function beginRunawayCheck(
   const unchanged = earlier === undefined ? {} : {runaways: earlier};
   const isDue = earlier === undefined || now - earlier.at >= (earlier.count > 0 ? intervalWhileFoundMs : intervalMs);
   if (!slurm.accounting || !isDue || (before !== null && countJobs(before) > maxJobs)) return async () => unchanged;
-  const readIds = async (command: ReadCommand): Promise<readonly string[] | undefined> =>
-    completeStdout((await reader.readAll([command], signal))[0])
-      ?.split('\n')
-      .filter((line) => /^\d+$/.test(line));
-  const open = await readIds(slurmOpenRecordsCommand(config));
+  const readJobs = async (command: ReadCommand): Promise<readonly Job[] | undefined> => {
+    const text = completeStdout((await reader.readAll([command], signal))[0]);
+    return text === null ? undefined : splitRows(text, ['id', 'submitted']).filter(({id}) => /^\d+$/.test(id));
+  };
+  const open = await readJobs(slurmOpenRecordsCommand(config));
   return async (summary) => {
     // The end of a job may still be among the messages that slurmctld has queued for slurmdbd.
     if (open === undefined || (summary.dbdQueue ?? 0) > 0 || countJobs(summary) > maxJobs) return unchanged;
-    const known = open.length === 0 ? [] : await readIds(slurmJobIdsCommand(slurm));
+    const known = open.length === 0 ? [] : await readJobs(slurmJobIdsCommand(slurm));
     if (known === undefined) return unchanged;
-    const queued = new Set(known);
-    const ids = [...new Set(open)].filter((id) => !queued.has(id));
+    // After a loss, slurmctld can issue the ID again. The record of a resized job is newer than its submission.
+    const queued = Map.groupBy(known, ({id}) => id);
+    const isKnown = (record: Job): boolean =>
+      (queued.get(record.id) ?? []).some(({submitted}) => submitted <= record.submitted);
+    const ids = [...new Set(open.filter((record) => !isKnown(record)).map(({id}) => id))];
     return {runaways: {at: now, count: ids.length, ids: ids.slice(0, maxKeptIds)}};
   };
 }

@@ -9,18 +9,25 @@ import {snapshotOf, transcriptOf} from '../../support/judged-scene.ts';
 import {labConfig} from '../../support/lab-config.ts';
 
 const config = labConfig();
-const printed = (ids) => ({exitCode: 0, stdout: ids.map((id) => `${id}\n`).join(''), stderr: ''});
+const printed = (ids, submitted = '2027-01-09T12:00:00') => ({
+  exitCode: 0,
+  stdout: ids.map((id) => `${id}|${submitted}\n`).join(''),
+  stderr: '',
+});
 
 async function scene(accounting, queue, config = labConfig(), states = 'RUNNING') {
   const transcript = transcriptOf('slurm', 'healthy');
   for (const {looks} of Object.values(transcript.hosts)) {
-    looks[`sacct -n -P -a -X -s ${states} -o JobIDRaw`] = printed(accounting);
-    looks['squeue -h -a -t all -o %A'] = queue;
+    looks[`sacct -n -P -a -X -D -s ${states} -o JobIDRaw,Submit`] = printed(accounting);
+    looks['squeue -h -a -t all -o %A|%V'] = queue;
   }
   const snapshot = await snapshotOf('slurm', transcript, config);
   const {findings} = judgeSlurm({snapshot, config, history: []});
   return {snapshot, finding: findings.find(({code}) => ['SlurmRunawayJobs', 'SlurmJobsVanished'].includes(code))};
 }
+
+const refusalCodes = (snapshot) =>
+  planAcknowledgeLostJobs({snapshot, config, input: {}, overrides: []}).findings.map(({code}) => code);
 
 it('status names a job that runs only in the accounting, and acknowledge-lost-jobs closes it', async () => {
   const {snapshot, finding} = await scene([7, 8], printed([8, 9]));
@@ -35,8 +42,20 @@ it('without a lease, running and pending jobs that have left the queue are a war
   expect(finding).toMatchObject({code: 'SlurmJobsVanished', level: 'warning', params: {count: 2, jobs: '7, 9'}});
 });
 
-it('no job is called a runaway if the queue could not be read', async () => {
-  expect((await scene([7], {error: {code: 'timeout', what: 'no response'}})).finding).toBeUndefined();
+it('a lost job is found although a later one has got its ID, but a resized job is not lost', async () => {
+  expect((await scene([7], printed([7], '2027-01-09T12:00:01'))).finding).toMatchObject({params: {jobs: '7'}});
+  expect((await scene([7], printed([7], '2027-01-09T11:00:00'))).finding).toBeUndefined();
+});
+
+it('if the queue could not be read, no job is called a runaway, and nobody is told that none is lost', async () => {
+  const {snapshot, finding} = await scene([7], {error: {code: 'timeout', what: 'no response'}});
+  expect(finding).toBeUndefined();
+  expect(snapshot.shared.slurmCluster.kind).not.toBe('lost');
+  expect(refusalCodes(snapshot)).toEqual(['SlurmQueueNotCompared']);
+});
+
+it('acknowledge-lost-jobs is refused where no job was lost', async () => {
+  expect(refusalCodes((await scene([7], printed([7]))).snapshot)).toEqual(['SlurmNoLostJobs']);
 });
 
 async function compare(open, known, summary = {}, before = null) {

@@ -23,8 +23,13 @@ export function planAcknowledgeLostJobs({snapshot, config}: ActionContext<unknow
   const on = lease?.stores.find(({quorumError}) => quorumError === null)?.host;
   if (lease !== null && on === undefined)
     return {kind: 'refusal', findings: [criticalFinding('SlurmLeaseNoQuorum', lease.votes)]};
-  if (reports.length === 0 && runaways === 0)
-    return {kind: 'refusal', findings: [criticalFinding('SlurmNoLostJobs', {})]};
+  if (reports.length === 0 && runaways === 0) {
+    const isUncompared = config.slurm.accounting && cluster?.runaways === undefined;
+    return {
+      kind: 'refusal',
+      findings: [criticalFinding(isUncompared ? 'SlurmQueueNotCompared' : 'SlurmNoLostJobs', {})],
+    };
+  }
   const until = Math.max(0, ...reports.map(({at}) => at));
   const lost = reports.reduce((sum, {count}) => sum + count, 0);
   const title = lost > 0 ? t('acknowledge {count} lost jobs', {count: lost}) : t('close the records of runaway jobs');
