@@ -16,7 +16,8 @@ if [ -n "$keeps_trusted" ]; then cp ca.crt ca.crt.new; else openssl x509 -in "$a
 openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out host.key.new
 # etcd's JSON gateway connects to its own listener with this certificate, so it also names the local addresses.
 printf 'subjectAltName=IP:%s,IP:127.0.0.1,IP:0.0.0.0\nextendedKeyUsage=serverAuth,clientAuth\n' "$address" >extensions
-openssl req -new -key host.key.new -subj "/CN=$address" -out request
+# The state transfer script of MariaDB 10.5 misreads a common name that is the first part of the subject.
+openssl req -new -key host.key.new -subj "/O=hpcha-tui/CN=$address" -out request
 openssl x509 -req -in request -CA "$authority" -CAkey "$authority" -set_serial "0x$(openssl rand -hex 16)" -days 3650 \
   -extfile extensions -out host.crt.new
 rm request extensions
