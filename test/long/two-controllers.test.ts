@@ -61,12 +61,11 @@ it('warns of a job that the queue has lost, until that is acknowledged', async (
     site.on('server1', `systemctl stop slurmctld && ${command} && systemctl start slurmctld`);
   await whileStopped(`cp ${state}/job_state /root/older`);
   await expect.poll(queue, soon).toBe(before);
+  // The probe user's jobs must not get the lost ID meanwhile, because Slurm would then not close its record.
+  await site.on('node001', 'for n in $(seq 50); do sbatch -Q -H -o /dev/null -D /tmp --wrap true; done');
   const id = await site.on('node001', 'sbatch --parsable --exclusive -o /dev/null -D /tmp --wrap true');
   await expect.poll(() => output('server1', 'sacct -n -P -a -X -s PENDING -o JobIDRaw'), soon).toBe(id);
   await whileStopped(`cat /root/older >${state}/job_state`);
-  await expect.poll(queue, soon).toBe(before);
-  // This job or one of the probe user gets the same ID.
-  await site.on('node001', 'sbatch -Q -H -o /dev/null -D /tmp --wrap true');
 
   await expect.poll(slurmCodes, soon).toContain('SlurmJobsVanished');
   await vi.waitFor(() => site.run('acknowledge-lost-jobs'), soon);

@@ -214,8 +214,8 @@ export const slurmDaemonRecords = defineFindings({
     },
     advice: {
       remedy: {
-        en: 'Find the owners with `sacct -j`, and ask them to submit again what did not finish. Then run `hpcha-tui acknowledge-lost-jobs`.',
-        ko: '`sacct -j`로 소유자를 찾아 끝나지 않은 작업을 다시 제출하도록 알리십시오. 그런 다음 `hpcha-tui acknowledge-lost-jobs`를 실행하십시오.',
+        en: 'Find the owners with `sacct -D -j`, and ask them to submit again what did not finish. Then run `hpcha-tui acknowledge-lost-jobs`. If a later job has got the same ID, Slurm closes the record only after that job has left the queue.',
+        ko: '`sacct -D -j`로 소유자를 찾아 끝나지 않은 작업을 다시 제출하도록 알리십시오. 그런 다음 `hpcha-tui acknowledge-lost-jobs`를 실행하십시오. 이후의 작업이 같은 ID를 받았다면 그 작업이 큐에서 사라진 뒤에야 기록을 종료 처리할 수 있습니다.',
       },
     },
   },
