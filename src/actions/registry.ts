@@ -80,7 +80,7 @@ const planners: {readonly [Id in keyof Actions]: Planner<InputOf<Id>>} = {
   'takeover-slurm': {needs: takeoverNeeds, plan: planTakeover, needsPowerOf: unreachableWithBmc},
   'restore-slurm-state': {needs: ['reach', 'slurm'], plan: planRestoreState},
   'move-slurm-state': {needs: setupNeeds, ...setupReadings, plan: planMoveState},
-  'acknowledge-lost-jobs': {needs: ['reach', 'slurm'], plan: planAcknowledgeLostJobs},
+  'acknowledge-lost-jobs': {needs: ['reach', 'slurm', 'slurmCluster'], plan: planAcknowledgeLostJobs},
   'align-primary': {needs: alignNeeds, plan: planAlign},
   maintenance: {needs: maintenanceNeeds, plan: planMaintenance, ...stopsDatabases},
   'restart-galera': {needs: restartGaleraNeeds, plan: planRestartGalera, ...stopsDatabases},
