@@ -89,7 +89,7 @@ const planners: {readonly [Id in keyof Actions]: Planner<InputOf<Id>>} = {
   'heal-gluster': {needs: glusterNeeds, plan: planHeal},
   'settle-gluster-entry': {needs: glusterNeeds, plan: planSettleEntry},
   'replace-brick': {needsBrickMounts: true, needs: glusterNeeds, plan: planReplaceBrick},
-  'slurm-node': {needs: slurmCommandNeeds, plan: planNodes},
+  'slurm-node': {needs: [...slurmCommandNeeds, 'slurmCluster'], plan: planNodes},
   'slurm-job': {needs: slurmCommandNeeds, plan: planJobs},
   'slurm-reservation': {needs: slurmCommandNeeds, plan: planReservation},
   'test-alerts': {needs: ['reach'], plan: planTestAlerts},

@@ -11,6 +11,7 @@ import {hostFacts} from '../../probes/support/readings.ts';
 import {bareSnapshot, configOf, planOf, rested, seen, survey, unit, withLoginNode, withReadings} from './cluster.ts';
 import {controller, healthy, config as healthyConfig, hosts, vrrp} from './healthy.ts';
 import {legacyContext} from './legacy-cluster.ts';
+import {withNeededReadings} from './needed-readings.ts';
 import {planRotation} from './rotating-cluster.ts';
 import {configWith, servingCluster, withThirdDead} from './serving-cluster.ts';
 import {withStateAt} from './site-storage.ts';
@@ -22,7 +23,7 @@ function plan(
   config: ClusterConfig = {...healthyConfig, lab: true},
   overrides: readonly string[] = [],
 ): Plan {
-  const result = plannerOf(action).plan({snapshot, config, input, overrides});
+  const result = plannerOf(action).plan({snapshot: withNeededReadings(action, snapshot), config, input, overrides});
   if (result.kind === 'refusal') throw new Error(`${action} is refused: ${JSON.stringify(result.findings)}`);
   return result.plan;
 }
