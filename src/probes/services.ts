@@ -59,6 +59,7 @@ import {redisUnitsCommand} from './redis/commands.ts';
 import {judgeRedis} from './redis/judge.ts';
 import {redisProbe} from './redis/read.ts';
 import {slurmChecks} from './slurm/checks.ts';
+import {slurmClusterCommands} from './slurm/cluster-commands.ts';
 import {slurmCommands} from './slurm/commands.ts';
 import {judgeSlurm} from './slurm/judge.ts';
 import {slurmProbe} from './slurm/read.ts';
@@ -94,7 +95,12 @@ export const watchedServices: {readonly [Id in ServiceId]: WatchedService<Id>} =
     ],
   },
   redis: {probe: redisProbe, judge: judgeRedis, checks: redisChecks, commands: (config) => [redisUnitsCommand(config)]},
-  slurm: {probe: slurmProbe, judge: judgeSlurm, checks: slurmChecks, commands: slurmCommands},
+  slurm: {
+    probe: slurmProbe,
+    judge: judgeSlurm,
+    checks: slurmChecks,
+    commands: (config) => [...slurmCommands(config), ...slurmClusterCommands(config)],
+  },
   keepalived: {probe: keepalivedProbe, judge: judgeKeepalived, checks: keepalivedChecks, commands: keepalivedCommands},
   web: {probe: webProbe, judge: judgeWeb, checks: webChecks, commands: () => webCommands},
   host: {

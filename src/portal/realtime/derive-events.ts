@@ -13,7 +13,7 @@ import {parseAuditLine} from '../../engine/runner/audit/chain.ts';
 import {parseLock} from '../../engine/runner/lock/read-locks.ts';
 import type {HostReader} from '../../engine/transport/host.ts';
 import {auditTailCommand, operationLockCommand} from '../../probes/host/commands.ts';
-import {slurmBegunJobsCommand, slurmJobsCommand, slurmJobsWidths} from '../../probes/slurm/commands.ts';
+import {slurmBegunJobsCommand, slurmJobsCommand, slurmJobsWidths} from '../../probes/slurm/cluster-commands.ts';
 import {type AlertEvent, type JobEvent, type LiveEvent, type RunLiveEvent, subjectOf} from './live-events.ts';
 
 /** The last published state of each subject. It is kept compact because there may be thousands of jobs. */

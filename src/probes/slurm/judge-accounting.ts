@@ -10,6 +10,7 @@ import {hostNamed} from '../../engine/cluster/slurm.ts';
 import {hasSlurmLease} from '../../engine/config/hosts.ts';
 import {conditionDurationMs} from '../debounce.ts';
 import type {JudgeInput} from '../judge-types.ts';
+import {openRecordStates} from './cluster-commands.ts';
 import {defaultMaxJobCount} from './obstacles.ts';
 
 export function judgeAccounting(input: JudgeInput, view: SlurmView): readonly Finding[] {
@@ -102,7 +103,7 @@ function judgeRunaways({config}: JudgeInput, cluster: SlurmClusterFacts | null):
       where: 'cluster',
       service: 'slurm',
       params: {count, jobs: `${ids.join(', ')}${count > ids.length ? ', …' : ''}`},
-      evidence: {command: 'sacct -a -X -s RUNNING,PENDING; squeue -a -t all', raw: ids.join('\n')},
+      evidence: {command: `sacct -a -X -s ${openRecordStates(config)}; squeue -a -t all`, raw: ids.join('\n')},
       remedy: 'acknowledge-lost-jobs',
     },
   ];

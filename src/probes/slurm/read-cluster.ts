@@ -14,7 +14,12 @@ import {controllersWith, slurmClusterName} from '../../engine/config/hosts.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {ReadResult} from '../../engine/transport/host.ts';
 import type {PerClusterProbeDefinition} from '../probe.ts';
-import {slurmAccountingCommand, slurmLoadCommand, slurmNodesCommand, slurmPartitionsCommand} from './commands.ts';
+import {
+  slurmAccountingCommand,
+  slurmLoadCommand,
+  slurmNodesCommand,
+  slurmPartitionsCommand,
+} from './cluster-commands.ts';
 import {parseLoad, parseNodes, parsePartitions} from './parse-cluster.ts';
 import {readObstacles} from './read-obstacles.ts';
 import {beginRunawayCheck} from './read-runaways.ts';

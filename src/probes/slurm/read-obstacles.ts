@@ -8,7 +8,7 @@ import {sameKey} from '../../base/core/slurm-conf.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {HostReader} from '../../engine/transport/host.ts';
 import {completeStdout} from '../option-files.ts';
-import {slurmDrainsCommand, slurmJobOwnersCommand, slurmReservationsCommand} from './commands.ts';
+import {slurmDrainsCommand, slurmJobOwnersCommand, slurmReservationsCommand} from './cluster-commands.ts';
 import {countJobs, defaultMaxJobCount, isDrained, nearlyFullShare} from './obstacles.ts';
 import {parseNodes} from './parse-cluster.ts';
 

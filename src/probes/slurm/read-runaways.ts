@@ -7,7 +7,7 @@ import {splitRows} from '../../base/core/slurm/rows.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {HostReader} from '../../engine/transport/host.ts';
 import {completeStdout} from '../option-files.ts';
-import {slurmJobIdsCommand, slurmOpenRecordsCommand} from './commands.ts';
+import {slurmJobIdsCommand, slurmOpenRecordsCommand} from './cluster-commands.ts';
 import {countJobs} from './obstacles.ts';
 
 type Context = {readonly config: ClusterConfig; readonly before: SlurmClusterFacts | null; readonly now: Instant};

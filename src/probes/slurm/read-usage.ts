@@ -9,7 +9,7 @@ import {hasGpus} from '../../engine/config/hosts.ts';
 import type {ClusterConfig} from '../../engine/config/schema.ts';
 import type {HostReader} from '../../engine/transport/host.ts';
 import {completeStdout} from '../option-files.ts';
-import {slurmGpusCommand, slurmQueueCommand} from './commands.ts';
+import {slurmGpusCommand, slurmQueueCommand} from './cluster-commands.ts';
 import {countJobs} from './obstacles.ts';
 
 /** squeue makes slurmctld serialise every job, so it is skipped for longer queues. */
