@@ -19,6 +19,9 @@ beforeAll(async () => {
 
 afterAll(async () => {
   await on('server1', `rm -rf ${mounted} /mnt/glusterfs/.hpcha/kept ${state}/content-*`);
+  // Galera votes out a server that could not write to its full disk.
+  const isVotedOut = `mariadb -Ne "SHOW STATUS LIKE 'wsrep_local_state_comment'" | grep -q Inconsistent`;
+  for (const host of controllers) await on(host, `if ${isVotedOut}; then systemctl restart --no-block mariadb; fi`);
   await untilGreen(lab.config, 300_000);
 }, 360_000);
 
@@ -100,15 +103,18 @@ it('after all controllers lose power, every host reads the same content and sync
 
 it('repairs the bricks after an append has reached only the one whose disk was not full', async () => {
   const withoutSpace = ['server1', 'server2'];
-  const fillDisk = `mkdir /var/fill && cd /var/fill && for size in 256M 16M 1M 64K 4K; do
-    while fallocate -l $size $size-$((count += 1)) 2>/dev/null; do :; done; done`;
-  const freeDisks = async () => void (await Promise.all(withoutSpace.map((host) => on(host, 'rm -rf /var/fill'))));
+  // Other services free blocks all the time, so the filling continues.
+  const keepFull = `mkdir /var/fill && cd /var/fill && for size in 256M 16M 1M 64K 4K; do
+    while fallocate -l $size $size-$((count += 1)) 2>/dev/null; do :; done; done
+    systemd-run -q --collect -u test-fill perl -e 'open F, ">>/var/fill/256M-1"; syswrite F, "x" x 4096 or select undef, undef, undef, 0.002 while 1'`;
+  const free = 'systemctl stop test-fill; rm -rf /var/fill';
+  const freeDisks = async () => void (await Promise.all(withoutSpace.map((host) => on(host, free))));
   await on(
     'node001',
     `rm -rf ${mounted}; mkdir ${mounted} && yes | head -c 4096 >${mounted}/log && sync ${mounted}/log`,
   );
   onTestFinished(freeDisks);
-  await Promise.all(withoutSpace.map((host) => on(host, fillDisk)));
+  await Promise.all(withoutSpace.map((host) => on(host, keepFull)));
   await on('node001', `! echo refused >>${mounted}/log`);
   // Self-heal extends the short copies, fails to fill them, and reports success.
   const sizeAfterHeal = async () => {
@@ -118,6 +124,8 @@ it('repairs the bricks after an append has reached only the one whose disk was n
   await expect.poll(sizeAfterHeal, eventually).toBe('4104');
   expect(new Set(await digests(controllers, onBrick)).size).toBe(2);
   const whole = await digest('server3', onBrick);
+  // The free space is read every 2 s, and the heal that was forced here can be faster.
+  await vi.waitFor(() => on('server1', `test -e ${state}/full`), eventually);
   await freeDisks();
   await expect.poll(() => digests(controllers, onBrick), eventually).toEqual(controllers.map(() => whole));
   await expect.poll(() => digests(hosts, mounted), eventually).toEqual(hosts.map(() => whole));
