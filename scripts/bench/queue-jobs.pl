@@ -3,11 +3,18 @@
 # usage: FIRST LAST BYTES
 use strict;
 use warnings;
+use File::Temp;
 use MIME::Base64;
-use Slurm;
 
 my ($first, $last, $bytes) = @ARGV;
-my $processes = 200;
+my $processes = $bytes ? 100 : 800;
+
+# So many submissions can wait longer for their save than Slurm's commands do by default.
+my $conf = File::Temp->new();
+print $conf 'Include ', $ENV{SLURM_CONF} // '/etc/slurm/slurm.conf', "\nMessageTimeout=100\n";
+close($conf) or die "$conf: $!\n";
+$ENV{SLURM_CONF} = "$conf";
+require Slurm;
 
 sub submit_from {
     my ($start) = @_;

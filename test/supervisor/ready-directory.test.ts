@@ -74,13 +74,36 @@ test('a generation with a gigabyte of deleted jobs is dropped, and small older o
   expect(withinHistoryLimit(all, all[1], sizeOf)).toEqual(all);
 });
 
-test('one save rewrites only a few of many packs that are nearly full or half deleted', () => {
+test('one save rewrites only a few of many packs that are small or half deleted', () => {
   const packs = Array.from({length: 300}, (_, id) => ({
     id: `${id}`,
     jobs: [`a${id}`, `b${id}`],
-    bytes: fullPackBytes - 1,
+    bytes: fullPackBytes / 2 - 1,
   }));
-  expect(packsToKeep(packs, () => true)).toHaveLength(298);
+  expect(packsToKeep(packs, () => true)).toHaveLength(297);
   expect(packsToKeep(packs, (job) => job.startsWith('a')).length).toBeGreaterThanOrEqual(296);
   expect(packsToKeep(packs, () => false)).toEqual([]);
+});
+
+test('a pack that moves to the end of the generation is the only one that the standby unpacks again', async () => {
+  const {a, b, term, head} = await holdingTerm();
+  for (const id of [1, 2, 3]) {
+    submit(a.live, id);
+    saveJobState(a.live, id + 1);
+    await term.save();
+  }
+  const generation = await head();
+  for (const _ of [1, 2]) await b.ready.follow(generation, b.replicas.loadPack);
+  // A merge writes a pack of one large job again, with the same content and so the same ID.
+  const [first, second, third] = generation.jobPacks;
+  const readPack = vi.fn(b.replicas.loadPack);
+  await b.ready.follow({...generation, jobPacks: [first, third, second]}, readPack);
+  expect(readPack.mock.calls).toEqual([[second]]);
+  await b.ready.moveTo(b.live, {...generation, jobPacks: [first, third, second]});
+  expect(jobFilesIn(b.live)).toEqual(jobFilesIn(a.live));
+});
+
+test('packs that are at least half full are not merged', () => {
+  const packs = Array.from({length: 300}, (_, id) => ({id: `${id}`, jobs: [`${id}`], bytes: 3_500_000}));
+  expect(packsToKeep(packs, () => true)).toEqual(packs);
 });

@@ -17,7 +17,7 @@ export function packsToKeep(packs: readonly JobPack[], isCurrent: (job: string) 
   const used = packs.filter(({jobs}) => jobs.some(isCurrent));
   const sparse = used.filter(({jobs}) => jobs.filter(isCurrent).length * 2 <= jobs.length);
   const rewritten = new Set(sparse.slice(0, sparsePacksPerSave));
-  const small = used.filter(({bytes}) => bytes < fullPackBytes).toSorted((a, b) => a.bytes - b.bytes);
+  const small = used.filter(({bytes}) => bytes < fullPackBytes / 2).toSorted((a, b) => a.bytes - b.bytes);
   let mergedBytes = 0;
   for (const pack of small.length > maxSmallPacks ? small.slice(0, smallPacksPerMerge) : []) {
     if (mergedBytes >= fullPackBytes) break;

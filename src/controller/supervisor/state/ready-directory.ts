@@ -55,12 +55,12 @@ export class ReadyDirectory {
     return move;
   }
 
-  /** Resolves to the remaining packs, or to null if the directory is of no use for that list. */
+  /** Keeps the packs with which that list begins, and resolves to them, or to null if the content is unknown. */
   async #dropUnused(ids: readonly string[]): Promise<readonly JobPack[] | null> {
     const before = this.#packs;
-    const wanted = new Set(ids);
-    const kept = before?.filter(({id}) => wanted.has(id)) ?? [];
-    if (before === null || kept.some(({id}, index) => id !== ids[index])) return null;
+    if (before === null) return null;
+    const kept: JobPack[] = [];
+    for (const pack of before) if (pack.id === ids[kept.length]) kept.push(pack);
     if (kept.length === before.length) return before;
     this.#packs = null;
     const keptJobs = new Set(kept.flatMap(({jobs}) => jobs));
