@@ -99,7 +99,7 @@ export const coverage: Readonly<Record<string, Coverage>> = {
   'slurm-lease': {minutes: 7, subjects: ['supervisor'], also: ['slurm', 'members']},
   'slurm-packages': {minutes: 10, subjects: ['software'], rotation: 'platform'},
   'slurm-prefix': {minutes: 9, subjects: ['software'], also: ['slurm'], rotation: 'platform'},
-  'slurm-submission-load': {minutes: 20, subjects: ['supervisor'], rotation: 'load'},
+  'slurm-submission-load': {minutes: 28, subjects: ['supervisor'], rotation: 'load'},
   'slurm-under-load': {minutes: 22, subjects: ['supervisor'], rotation: 'load'},
   'small-changes': {minutes: 3, subjects: ['setup'], also: ['slurm']},
   snapshots: {minutes: 10, subjects: ['backup'], also: ['volume']},

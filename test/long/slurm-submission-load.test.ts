@@ -1,31 +1,35 @@
 // Large or fast submissions may become slower, but must not pause Slurm, fail a call or use much memory.
+// HPCHA_TEST_LOAD_JOBS=9000 nearly fills the queue, which takes longer than a shard may.
 
-import {afterAll, expect, it} from 'vitest';
+import {expect, it, onTestFinished} from 'vitest';
+import {untilGreen} from '../lab/support/cli.ts';
 import {deployedLab} from '../lab/support/deployed-lab.ts';
 import {controllers, slurmOn} from '../lab/support/slurm-lease.ts';
 
 const submit = 'sbatch --quiet --hold --job-name=load --output=/dev/null --chdir=/tmp';
 const random = (bytes: number) => `head -c ${(bytes * 3) / 4} /dev/urandom | base64`;
-
-let end: (() => Promise<unknown>) | undefined;
-afterAll(() => end?.(), 900_000);
+const jobs = Number(process.env['HPCHA_TEST_LOAD_JOBS'] ?? 4000);
 
 it.each([
   ['one loop of 300 scripts of 3.5 MB', 1, 300, `{ printf '#!/bin/sh\\nexit\\n'; ${random(3_500_000)}; } | ${submit}`],
-  ['two loops of 4,500 environments of 100 kB', 2, 4500, `LARGE=$(${random(100_000)}) ${submit} --wrap true`],
+  ['two loops with environments of 100 kB', 2, jobs / 2, `LARGE=$(${random(100_000)}) ${submit} --wrap true`],
 ])(
   '%s cause no pause, no failed call and no failover',
   async (name, loops, count, command) => {
     const {lab} = await deployedLab();
     const slurm = slurmOn(lab);
-    end = () => lab.ssh('node001', 'scancel --name=load', {timeoutMs: 800_000});
+    onTestFinished(async () => {
+      await lab.ssh('node001', 'scancel --name=load', {timeoutMs: 800_000});
+      // The accounting stores every script, which keeps the database busy for minutes.
+      await untilGreen(lab.config, 600_000);
+    }, 1_500_000);
     const active = await slurm.active();
     const daemon = await slurm.on(active, 'pgrep -x slurmctld');
     const before = (await slurm.queued('load')).length;
     const since = Math.floor(Date.now() / 1000);
 
     const loop = `for n in $(seq ${count}); do ${command} || echo failed; done &\n`;
-    const {stdout, stderr} = await lab.ssh('node001', 'sh', {input: `${loop.repeat(loops)}wait`, timeoutMs: 1_000_000});
+    const {stdout, stderr} = await lab.ssh('node001', 'sh', {input: `${loop.repeat(loops)}wait`, timeoutMs: 3_300_000});
     const seconds = Math.round(Date.now() / 1000 - since);
 
     expect({stdout, stderr}).toEqual({stdout: '', stderr: ''});
@@ -42,5 +46,5 @@ it.each([
     process.stdout.write(`${name}: ${seconds} s. Peak MiB of each supervisor and store: ${peaks.join(' ')}\n`);
     expect(Math.max(...peaks)).toBeLessThan(300);
   },
-  1_200_000,
+  3_600_000,
 );
