@@ -1,5 +1,4 @@
 // Large or fast submissions may become slower, but must not pause Slurm, fail a call or use much memory.
-// HPCHA_TEST_LOAD_JOBS=9000 nearly fills the queue, which takes longer than a shard may.
 
 import {expect, it, onTestFinished} from 'vitest';
 import {untilGreen} from '../lab/support/cli.ts';
@@ -8,11 +7,10 @@ import {controllers, slurmOn} from '../lab/support/slurm-lease.ts';
 
 const submit = 'sbatch --quiet --hold --job-name=load --output=/dev/null --chdir=/tmp';
 const random = (bytes: number) => `head -c ${(bytes * 3) / 4} /dev/urandom | base64`;
-const jobs = Number(process.env['HPCHA_TEST_LOAD_JOBS'] ?? 4000);
 
 it.each([
   ['one loop of 300 scripts of 3.5 MB', 1, 300, `{ printf '#!/bin/sh\\nexit\\n'; ${random(3_500_000)}; } | ${submit}`],
-  ['two loops with environments of 100 kB', 2, jobs / 2, `LARGE=$(${random(100_000)}) ${submit} --wrap true`],
+  ['two loops of 4,500 environments of 100 kB', 2, 4500, `LARGE=$(${random(100_000)}) ${submit} --wrap true`],
 ])(
   '%s cause no pause, no failed call and no failover',
   async (name, loops, count, command) => {
