@@ -19,7 +19,7 @@ function capturing(system = linux) {
   });
   const unpacked = async (captured) => {
     const target = join(temporaryDirectory(), 'state');
-    await unpackGeneration(linux, captured, async (id) => packs.get(id), target);
+    await unpackGeneration(linux, captured, async (id) => packs.get(id), {directory: target});
     return filesIn(target);
   };
   return {live, capture, unpacked, faults, packs};

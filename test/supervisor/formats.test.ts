@@ -41,7 +41,7 @@ test.each([1, 2])('the stored sample of format %i unpacks, and a later format is
   const sample = join(import.meta.dirname, `format-${format}`);
   const generation = parseGeneration(readFileSync(join(sample, 'generation.json'), 'utf8'));
   const target = join(temporaryDirectory(), 'state');
-  await unpackGeneration(linux, generation, async (id) => readFileSync(join(sample, id)), target);
+  await unpackGeneration(linux, generation, async (id) => readFileSync(join(sample, id)), {directory: target});
   expect(readJobStateHeader(readFileSync(join(target, 'job_state'))).nextJobId).toBe(generation.nextJobId);
   expect(filesIn(target)['hash.1/job.1/script']).toContain('echo 1');
   expect(() => parseGeneration('{"format":3}')).toThrow('format 3');

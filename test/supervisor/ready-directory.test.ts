@@ -1,6 +1,6 @@
 // A standby's unpacked job directories give the same state as unpacking everything, and old states stay small.
 
-import {rmSync} from 'node:fs';
+import {lstatSync, readdirSync, rmSync} from 'node:fs';
 import {join} from 'node:path';
 import fc from 'fast-check';
 import {expect, test, vi} from 'vitest';
@@ -9,7 +9,7 @@ import {emptyState, replaceHead} from '../../src/controller/supervisor/replace-h
 import {withinHistoryLimit} from '../../src/controller/supervisor/state/generation.ts';
 import {fullPackBytes, packsToKeep} from '../../src/controller/supervisor/state/job-packs.ts';
 import {linux} from '../../src/controller/supervisor/system/linux.ts';
-import {beginTerm, filesIn, jobDirectory, saveJobState, submit, threeHosts} from './support.ts';
+import {beginTerm, filesIn, jobDirectory, saveJobState, slurmAccount, submit, threeHosts} from './support.ts';
 
 const jobFilesIn = (directory: string) =>
   Object.entries(filesIn(directory))
@@ -66,6 +66,24 @@ test('a failover writes only the jobs that the standby has not unpacked', async 
   expect(jobFilesIn(b.live)).toEqual(jobFilesIn(a.live));
 });
 
+test.each([
+  ['unchanged', slurmAccount],
+  ['changed', {uid: process.getuid(), gid: process.getgid()}],
+])("every entry belongs to Slurm's account, whose IDs are %s since the standby unpacked", async (_, owner) => {
+  const {a, b, term, follow} = await holdingTerm();
+  for (const id of [1, 2]) {
+    await follow();
+    await follow();
+    submit(a.live, id);
+    saveJobState(a.live, id + 1);
+    await term.save();
+  }
+  await term.lease.release();
+  await beginTerm(b, true, owner);
+  const entries = ['.', ...readdirSync(b.live, {recursive: true})].map((path) => lstatSync(join(b.live, path)));
+  expect(entries.map(({uid, gid}) => ({uid, gid}))).toEqual(Array(10).fill(owner));
+});
+
 test('a generation with a gigabyte of deleted jobs is dropped, and small older ones stay', () => {
   const generation = (...jobPacks: string[]) => ({statePack: null, jobPacks});
   const all = [generation('new'), generation('new', 'gigabyte'), generation('old')];
@@ -99,7 +117,7 @@ test('a pack that moves to the end of the generation is the only one that the st
   const readPack = vi.fn(b.replicas.loadPack);
   await b.ready.follow({...generation, jobPacks: [first, third, second]}, readPack);
   expect(readPack.mock.calls).toEqual([[second]]);
-  await b.ready.moveTo(b.live, {...generation, jobPacks: [first, third, second]});
+  await b.ready.moveTo({directory: b.live, owner: slurmAccount}, {...generation, jobPacks: [first, third, second]});
   expect(jobFilesIn(b.live)).toEqual(jobFilesIn(a.live));
 });
 

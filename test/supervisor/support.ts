@@ -17,6 +17,10 @@ import {handleStoreRequest} from '../../src/controller/supervisor/store/server.t
 import {linux} from '../../src/controller/supervisor/system/linux.ts';
 import type {HttpClient} from '../../src/controller/supervisor/system/system.ts';
 
+/** Only root can give files away. */
+export const slurmAccount =
+  process.getuid() === 0 ? {uid: 4242, gid: 4243} : {uid: process.getuid(), gid: process.getgid()};
+
 export function temporaryDirectory() {
   const directory = mkdtempSync(join(tmpdir(), 'hpcha-supervisor-'));
   onTestFinished(() => rmSync(directory, {recursive: true, force: true, maxRetries: 5}));
@@ -119,13 +123,13 @@ export async function threeHosts() {
     return {
       ...(access as ClusterAccess),
       live: join(root, host, 'state'),
-      ready: new ReadyDirectory(linux, join(root, host, 'ready')),
+      ready: new ReadyDirectory(linux, join(root, host, 'ready'), async () => slurmAccount),
     };
   });
   return {a, b, c, down, etcd, faults, expireLeases};
 }
 
-export async function beginTerm(host, holdsMessages = false) {
+export async function beginTerm(host, holdsMessages = false, owner = slurmAccount) {
   const lease = await HeldLease.acquire(linux, host.etcd, host.settings.host, 4);
   // Its renewals would otherwise go on during other tests of this worker.
   onTestFinished(() => lease.release());
@@ -133,7 +137,7 @@ export async function beginTerm(host, holdsMessages = false) {
     linux,
     host.replicas,
     lease.inheritedHead,
-    host.live,
+    {directory: host.live, owner},
     jobIdRangeOf(''),
     host.ready,
   );

@@ -104,7 +104,7 @@ async function exportDirectory({system, etcd, replicas}: ClusterAccess, director
   const partial = `${directory}.partial`;
   await system.files.mkdir(dirname(directory), {recursive: true, mode: 0o755});
   await system.files.rm(partial, {recursive: true, force: true});
-  await unpackGeneration(system, head, replicas.loadPack, partial);
+  await unpackGeneration(system, head, replicas.loadPack, {directory: partial});
   // A witness has no account for Slurm. Its backups are imported again, which does not depend on the owner.
   if (!(await system.run('id', ['slurm'], {reject: false})).failed)
     await system.run('chown', ['-R', 'slurm:', partial]);

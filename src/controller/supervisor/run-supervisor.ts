@@ -8,6 +8,7 @@ import {unlessMissing} from '../../base/core/system-code.ts';
 import {refreshDaemonConf} from './active/daemon-conf.ts';
 import {deleteRetiredJobs, retireState} from './active/prepare-state.ts';
 import {RegistrationWatch} from './active/registration.ts';
+import {readSlurmAccount} from './active/slurmctld.ts';
 import {runTerm} from './active/term.ts';
 import {type ClusterAccess, openClusterAccess} from './cluster-access.ts';
 import {type DiskFault, watchDisk} from './disk-watch.ts';
@@ -59,7 +60,7 @@ export async function runSupervisor(system: System): Promise<number> {
     if (!hasSeenService && (await isHolderServing(access))) hasSeenService = true;
   });
 
-  const ready = new ReadyDirectory(system, leasePaths.readyState);
+  const ready = new ReadyDirectory(system, leasePaths.readyState, () => readSlurmAccount(system));
   void repeatUntil(system, stop)('keep the job directories ready', 5000, async () => {
     await deleteRetiredJobs(system, leasePaths.liveState);
     const {head} = await readControlRecords(access.etcd);

@@ -83,6 +83,8 @@ export class Disk {
       mkdir: (path, options) => write(path, () => this.#mkdir(path.replace(/\/\.$/, ''), options?.recursive)),
       writeFile: (path, content, options) => write(path, () => this.#write(path, content, options?.flush === true)),
       writeDurably: (path, content) => write(path, () => this.#write(path, content, true)),
+      // Owners are not modelled.
+      lchown: () => Promise.resolve(),
       link: (from, to) => write(to, () => this.#link(to, this.#get(from))),
       rename: (from, to) => write(to, () => this.#move(from, to)),
       rm: (path, options) => write(path, () => (options?.force && !this.find(path) ? undefined : this.#remove(path))),

@@ -12,7 +12,7 @@ import type {JobPack} from '../state/job-packs.ts';
 import {jobIdOf, readJobStateHeader, withNextJobId} from '../state/job-state.ts';
 import {type JobFiles, readJobs} from '../state/lost-jobs.ts';
 import type {ReadyDirectory} from '../state/ready-directory.ts';
-import {unpackGeneration} from '../state/unpack.ts';
+import {type Target, unpackGeneration} from '../state/unpack.ts';
 import type {Replicas} from '../store/replicas.ts';
 import type {System} from '../system/system.ts';
 
@@ -31,21 +31,21 @@ export async function prepareState(
   system: System,
   replicas: Replicas,
   head: Generation,
-  directory: string,
+  target: Target,
   jobIds: JobIdRange,
   ready: ReadyDirectory,
 ): Promise<PreparedState> {
-  await retireState(system, directory);
+  await retireState(system, target.directory);
   const tail = await replicas.newestTail(head);
   if (tail !== undefined) {
     try {
-      return await prepareFrom(system, replicas, tail, directory, jobIds, ready);
+      return await prepareFrom(system, replicas, tail, target, jobIds, ready);
     } catch (thrown) {
       system.log(`generation ${generationName(tail)} was never committed and is incomplete: ${errorText(thrown)}`);
-      await system.files.rm(directory, {recursive: true, force: true});
+      await system.files.rm(target.directory, {recursive: true, force: true});
     }
   }
-  return prepareFrom(system, replicas, head, directory, jobIds, ready);
+  return prepareFrom(system, replicas, head, target, jobIds, ready);
 }
 
 /** Keeps the directory as `*.previous` for diagnosis, so that a slurmctld started by hand cannot find it. */
@@ -66,12 +66,13 @@ async function prepareFrom(
   system: System,
   replicas: Replicas,
   source: Generation,
-  directory: string,
+  target: Target,
   jobIds: JobIdRange,
   ready: ReadyDirectory,
 ): Promise<PreparedState> {
-  const present = await ready.moveTo(directory, source);
-  const jobPacks = await unpackGeneration(system, source, replicas.loadPack, directory, present);
+  const {directory} = target;
+  const present = await ready.moveTo(target, source);
+  const jobPacks = await unpackGeneration(system, source, replicas.loadPack, target, present);
   if (source.statePack === null)
     return {source, jobPacks, jobIds, nextJobId: null, unsavedJobs: new Map(), accountedUntil: 0};
 

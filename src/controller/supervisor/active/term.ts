@@ -44,7 +44,14 @@ export async function runTerm(context: TermContext): Promise<SupervisorProblem |
       readSlurmAccount(system),
     ]);
     const [prepared, hasAccounting, loadFault] = await Promise.all([
-      prepareState(system, replicas, head, leasePaths.liveState, jobIdRangeOf(conf), context.ready),
+      prepareState(
+        system,
+        replicas,
+        head,
+        {directory: leasePaths.liveState, owner: account},
+        jobIdRangeOf(conf),
+        context.ready,
+      ),
       isAccountingUsable(system, settings),
       installHook(system, settings),
     ]);
@@ -58,7 +65,6 @@ export async function runTerm(context: TermContext): Promise<SupervisorProblem |
       // The guard writes the plain file again as soon as slurmctld has started.
       await writeDaemonConf(system, settings, await withClosedPartitions(system, leasePaths.liveState, conf));
     }
-    await system.run('chown', ['-R', `${account.uid}:${account.gid}`, leasePaths.liveState]);
     const gate = await installGate(system, term, account);
     const hasAccountingCache = prepared.nextJobId !== null;
     if (hasAccountingCache && !hasAccounting) await gate.hideAccounting();

@@ -7,20 +7,23 @@ import {mapConcurrently} from '../../../base/core/concurrency.ts';
 import type {System} from '../system/system.ts';
 import type {Generation} from './generation.ts';
 import type {JobPack} from './job-packs.ts';
-import {unpackJobs} from './unpack.ts';
+import {type Owner, type Target, unpackJobs} from './unpack.ts';
 
 export class ReadyDirectory {
   readonly #system: System;
   readonly #path: string;
+  readonly #readOwner: () => Promise<Owner>;
+  #owner: Owner | undefined;
   /** Null while the content is unknown. */
   #packs: readonly JobPack[] | null = null;
   #seenPacks: ReadonlySet<string> = new Set();
   #updating: Promise<unknown> = Promise.resolve();
   #isWanted = false;
 
-  constructor(system: System, path: string) {
+  constructor(system: System, path: string, readOwner: () => Promise<Owner>) {
     this.#system = system;
     this.#path = path;
+    this.#readOwner = readOwner;
   }
 
   /** Most packs are soon merged into larger ones, so only those that the previous call saw too are unpacked. */
@@ -33,7 +36,7 @@ export class ReadyDirectory {
         const bytes = seenBefore.has(id) && !this.#isWanted ? await readPack(id) : null;
         if (bytes === null) return;
         this.#packs = null;
-        packs = [...packs, await unpackJobs(this.#system, {id, bytes}, this.#path)];
+        packs = [...packs, await unpackJobs(this.#system, {id, bytes}, {directory: this.#path, owner: this.#owner})];
         this.#packs = packs;
       }
     });
@@ -41,12 +44,13 @@ export class ReadyDirectory {
     return update;
   }
 
-  /** Resolves to the packs that `directory` then has. If there are none, it may not exist. */
-  moveTo(directory: string, {jobPacks}: Generation): Promise<readonly JobPack[]> {
+  /** Resolves to the packs that the target then has. If there are none, it may not exist. */
+  moveTo({directory, owner}: Target, {jobPacks}: Generation): Promise<readonly JobPack[]> {
     this.#isWanted = true;
     const move = this.#updating.then(async () => {
       this.#isWanted = false;
-      const packs = await this.#dropUnused(jobPacks);
+      const isSameOwner = owner?.uid === this.#owner?.uid && owner?.gid === this.#owner?.gid;
+      const packs = isSameOwner ? await this.#dropUnused(jobPacks) : null;
       this.#packs = null;
       if (packs !== null) await this.#system.files.rename(this.#path, directory);
       return packs ?? [];
@@ -72,6 +76,7 @@ export class ReadyDirectory {
 
   async #clear(): Promise<readonly JobPack[]> {
     this.#packs = null;
+    this.#owner = await this.#readOwner();
     await this.#remove(this.#path);
     await this.#system.files.mkdir(this.#path, {mode: 0o755});
     this.#packs = [];

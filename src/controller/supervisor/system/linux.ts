@@ -3,7 +3,7 @@
 import {spawn} from 'node:child_process';
 import {randomUUID, subtle} from 'node:crypto';
 import {mkdirSync, renameSync, writeFileSync} from 'node:fs';
-import {mkdir, readdir, readFile, rename, rm, stat, statfs, writeFile} from 'node:fs/promises';
+import {lchown, mkdir, readdir, readFile, rename, rm, stat, statfs, writeFile} from 'node:fs/promises';
 import {connect, Socket} from 'node:net';
 import {uptime} from 'node:os';
 import {dirname} from 'node:path';
@@ -30,7 +30,7 @@ export const linux: System = {
   },
   sleep,
   randomId: () => randomUUID(),
-  files: {mkdir, readdir, readFile, rename, rm, stat, statfs, writeFile, writeDurably},
+  files: {lchown, mkdir, readdir, readFile, rename, rm, stat, statfs, writeFile, writeDurably},
   compress,
   decompress,
   sha256: async (bytes) => Buffer.from(await subtle.digest('SHA-256', new Uint8Array(bytes))).toString('hex'),

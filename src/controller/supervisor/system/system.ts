@@ -27,7 +27,7 @@ export type HttpHandler = (request: ReceivedRequest) => Promise<HttpResponse>;
 
 export type Files = Pick<
   typeof fs,
-  'mkdir' | 'readdir' | 'readFile' | 'rename' | 'rm' | 'stat' | 'statfs' | 'writeFile'
+  'lchown' | 'mkdir' | 'readdir' | 'readFile' | 'rename' | 'rm' | 'stat' | 'statfs' | 'writeFile'
 > & {
   /** After it resolves the file is complete on disk. Before that, the path has its old content or none. */
   writeDurably(path: string, content: Buffer | string): Promise<void>;
