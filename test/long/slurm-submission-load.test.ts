@@ -26,8 +26,9 @@ it.each([
     const before = (await slurm.queued('load')).length;
     const since = Math.floor(Date.now() / 1000);
 
-    const loop = `for n in $(seq ${count}); do ${command} || echo failed; done &\n`;
-    const {stdout, stderr} = await lab.ssh('node001', 'sh', {input: `${loop.repeat(loops)}wait`, timeoutMs: 3_300_000});
+    const loop = `for n in $(seq ${count}); do SECONDS=0; ${command} || echo failed; echo $SECONDS >&3; done &\n`;
+    const input = `exec 3>/run/call-seconds\n${loop.repeat(loops)}wait`;
+    const {stdout, stderr} = await lab.ssh('node001', 'bash', {input, timeoutMs: 3_300_000});
     const seconds = Math.round(Date.now() / 1000 - since);
 
     expect({stdout, stderr}).toEqual({stdout: '', stderr: ''});
@@ -41,7 +42,10 @@ it.each([
     const peaks = await Promise.all(
       controllers.flatMap((host) => [peakMiB(host, 'slurmctld'), peakMiB(host, 'hpcha-slurm-store')]),
     );
-    process.stdout.write(`${name}: ${seconds} s. Peak MiB of each supervisor and store: ${peaks.join(' ')}\n`);
+    const slowest = Number(await slurm.on('node001', 'sort -n /run/call-seconds | tail -n 1'));
+    process.stdout.write(
+      `${name}: ${seconds} s, at most ${slowest} s for a call. Peak MiB of each supervisor and store: ${peaks.join(' ')}\n`,
+    );
     expect(Math.max(...peaks)).toBeLessThan(300);
   },
   3_600_000,

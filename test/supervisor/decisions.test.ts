@@ -5,7 +5,7 @@ import {decideServing} from '../../src/controller/supervisor/active/serve-decisi
 
 const healthy = {
   ...{hasLeaseExpired: false, leaseRemainingMs: 3000, renewalError: null, saveDelayMs: 0, saveError: null},
-  ...{diskFault: null, overdueSaveMs: 4000, unresponsiveMs: 2000, maxUnresponsiveMs: 32_000},
+  ...{diskFault: null, overdueSaveMs: 4000, unresponsiveMs: 2000, maxUnresponsiveMs: 32_000, messageTimeoutMs: 20_000},
 };
 
 test.each([
@@ -17,7 +17,10 @@ test.each([
   [{saveDelayMs: 6000}, 'pause', 'save'],
   [{saveDelayMs: 31_000}, 'resign', 'save'],
   [{holdsMessages: true, saveDelayMs: 60_000, sinceSaveProgressMs: 4000}, 'serve', undefined],
-  [{holdsMessages: true, saveDelayMs: 6000, sinceSaveProgressMs: 6000}, 'pause', 'save'],
+  [{holdsMessages: true, saveDelayMs: 9000, sinceSaveProgressMs: 60_000}, 'serve', undefined],
+  [{holdsMessages: true, saveDelayMs: 11_000, sinceSaveProgressMs: 11_000}, 'pause', 'save'],
+  [{holdsMessages: true, saveDelayMs: 6000, sinceSaveProgressMs: 6000, messageTimeoutMs: 10_000}, 'pause', 'save'],
+  [{holdsMessages: true, saveDelayMs: 11_000, sinceSaveProgressMs: 11_000, messageTimeoutMs: 60_000}, 'pause', 'save'],
   [{diskFault: {ms: 20_000}}, 'serve', undefined],
   [{diskFault: {ms: 31_000}}, 'resign', 'save'],
   [{overdueSaveMs: 25_000}, 'serve', 'save'],

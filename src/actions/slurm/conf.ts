@@ -47,9 +47,19 @@ export function derivedOptions(snapshot: Snapshot, config: ClusterConfig): Optio
     ...jobOptions(snapshot, config),
     // An ssh session is adopted into the step that this flag adds to every job.
     PrologFlags: adoptsSessions(snapshot, config) ? 'Contain' : undefined,
+    MessageTimeout: messageTimeout(snapshot, config),
     ...rebootOptions(snapshot, config),
     ...nodeHealthOptions(snapshot, config),
   };
+}
+
+/**
+ * A held reply can wait for two saves, so it gets twice Slurm's default. With more, a held launch could still arrive
+ * after Slurm has requeued its job as missing.
+ */
+function messageTimeout(snapshot: Snapshot, config: ClusterConfig): number | undefined {
+  const holdsReplies = hasSlurmLease(config) && config.slurm.wait_for_replication;
+  return holdsReplies && siteSlurmValue(snapshot, config, 'MessageTimeout') === undefined ? 20 : undefined;
 }
 
 /** Slurm sets a node DOWN if its reboot outlasts ResumeTimeout, and a server needs more than the default of 60 s. */

@@ -38,6 +38,15 @@ it("a site's own reboot program and power saving are left alone", () => {
   expect(plan(fresh, {options: {ResumeProgram: '/site/resume'}}).conf).not.toContain('ResumeTimeout');
 });
 
+it.each([
+  [{}, ['MessageTimeout=20']],
+  [{wait_for_replication: false}, null],
+  [{options: {messagetimeout: 60}}, ['messagetimeout=60']],
+  [{lines: ['MessageTimeout=15']}, ['MessageTimeout=15']],
+])('with %j, clients wait for a held reply as %j says', (slurm, settings) => {
+  expect(plan(fresh, slurm).conf.match(/^MessageTimeout=.*/gim)).toEqual(settings);
+});
+
 describe('process_tracking: auto', () => {
   const {controllers, compute_nodes} = configOf().nodes;
   const second = {...compute_nodes[0], hostname: 'node002', ip_address: '10.0.0.202'};

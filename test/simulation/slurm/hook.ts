@@ -6,7 +6,7 @@ import type {Slurmctld} from './slurmctld.ts';
 export const messageTypes = {submit: 4003, launch: 4005, complete: 5018, requeue: 5023, cancel: 5032};
 
 /** MessageTimeout: the receiver has closed the connection by then. */
-const messageTimeoutMs = 10_000;
+export const messageTimeoutMs = 20_000;
 
 export class Hook {
   readonly #daemon: Slurmctld;

@@ -5,6 +5,7 @@ import {createRandom, type Random} from '../random.ts';
 import {Scheduler} from '../scheduler.ts';
 import type {Trace} from '../simulation.ts';
 import {Etcd} from './etcd.ts';
+import {messageTimeoutMs} from './hook.ts';
 import {Host} from './host.ts';
 import type {Save} from './job-files.ts';
 import {Network} from './network.ts';
@@ -82,6 +83,6 @@ export class World {
     disk.install(leasePaths.settings, JSON.stringify(settings));
     for (const file of ['ca.crt', 'host.crt', 'host.key']) disk.install(`${leasePaths.settingsDirectory}/${file}`, '');
     disk.install(leasePaths.nodeAddresses, this.nodes.map(({address}) => address).join('\n'));
-    if (runsSlurmctld) disk.install(slurmConf, 'ClusterName=lab\n');
+    if (runsSlurmctld) disk.install(slurmConf, `ClusterName=lab\nMessageTimeout=${messageTimeoutMs / 1000}\n`);
   }
 }

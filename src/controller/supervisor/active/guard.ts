@@ -61,6 +61,7 @@ const reservationSeconds = 5;
 export async function serveUntilEnd(context: GuardContext): Promise<SupervisorProblem | null> {
   const {system, settings, etcd, lease, daemon, gate, saver, stop, report, registration, conf, hookFault} = context;
   const clusterName = slurmValue(slurmGlobals(conf), 'ClusterName') ?? '';
+  const messageTimeoutMs = (Number(slurmValue(slurmGlobals(conf), 'MessageTimeout')) || 10) * 1000;
   const hasHook = hookFault === null;
   const ended = new AbortController();
   let saveError: string | null = null;
@@ -156,6 +157,7 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
       sinceSaveProgressMs: system.now() - saver.progressAt,
       saveError,
       holdsMessages: saver.holdsMessages,
+      messageTimeoutMs,
       overdueSaveMs: Math.max(saveWatch.overdueMs(system.now()), hasHook ? daemon.hook.overdueMs() : 0),
       unresponsiveMs: system.now() - respondedAt,
       maxUnresponsiveMs: Math.max(30, 4 * settings.controllerTimeoutSeconds) * 1000,

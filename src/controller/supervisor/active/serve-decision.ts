@@ -16,6 +16,8 @@ export type Conditions = {
   readonly saveError: string | null;
   /** Replies and launches wait for the saves. */
   readonly holdsMessages: boolean;
+  /** Slurm's MessageTimeout: a client or node waits so long for a held message. */
+  readonly messageTimeoutMs: number;
   /** The time since slurmctld was asked for a save that it has not made. */
   readonly overdueSaveMs: number;
   readonly unresponsiveMs: number;
@@ -28,6 +30,9 @@ export type ServeDecision =
 
 /** While saves are later than this, slurmctld accepts nothing that could be lost. */
 const maxSaveDelayMs = 5000;
+
+/** Whatever its MessageTimeout, Slurm takes a job for missing 20 s after its start. */
+const maxHeldStallMs = 10_000;
 
 /** A pause costs less than a failover, and an election in etcd or a busy disk is over long before this. */
 const maxPauseMs = 30_000;
@@ -44,9 +49,11 @@ export function decideServing(now: Conditions): ServeDecision {
     return {kind: -now.leaseRemainingMs > maxPauseMs ? 'resign' : 'pause', problem: {kind: 'quorum', detail}};
   }
   // Held messages lose nothing, so a slow save only slows the clients down. With a stuck one, launches would time out.
-  const isSlowButSafe = now.holdsMessages && now.sinceSaveProgressMs <= maxSaveDelayMs;
-  if (now.saveDelayMs > maxSaveDelayMs && !isSlowButSafe) {
-    const detail = now.saveError ?? `a save has taken more than ${maxSaveDelayMs / 1000} s`;
+  const [lateMs, limitMs] = now.holdsMessages
+    ? [Math.min(now.saveDelayMs, now.sinceSaveProgressMs), Math.min(now.messageTimeoutMs / 2, maxHeldStallMs)]
+    : [now.saveDelayMs, maxSaveDelayMs];
+  if (lateMs > limitMs) {
+    const detail = now.saveError ?? `a save has taken more than ${limitMs / 1000} s`;
     // A successor would need as long for a large save, so only one that is stuck ends the term.
     const isProgressing = now.sinceSaveProgressMs <= maxPauseMs;
     return {kind: now.saveDelayMs > maxPauseMs && !isProgressing ? 'resign' : 'pause', problem: {kind: 'save', detail}};
