@@ -1,6 +1,6 @@
 // A captured state unpacks to the directory from which it was taken.
 
-import {appendFileSync, linkSync, mkdirSync, rmSync, writeFileSync} from 'node:fs';
+import {appendFileSync, existsSync, linkSync, mkdirSync, rmSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import fc from 'fast-check';
 import {expect, onTestFinished, test, vi} from 'vitest';
@@ -44,6 +44,29 @@ test('after any sequence of submissions, saves and purges, the last capture has 
       expect(files).not.toHaveProperty(['job_state.old']);
     }),
     {seed: 34, numRuns: 25},
+  );
+});
+
+test('jobs that come and go in any order, also under used IDs and on a full disk, are captured as they are now', async () => {
+  const step = fc.record({
+    ids: fc.uniqueArray(fc.integer({min: 1, max: 40}), {maxLength: 12}),
+    isDiskFull: fc.boolean(),
+  });
+  await fc.assert(
+    fc.asyncProperty(fc.array(step, {maxLength: 12}), async (steps) => {
+      const {live, capture, unpacked, faults} = capturing();
+      saveJobState(live, 100);
+      for (const [round, {ids, isDiskFull}] of steps.entries()) {
+        for (const id of ids) {
+          if (existsSync(join(live, jobDirectory(id)))) rmSync(join(live, jobDirectory(id)), {recursive: true});
+          else submit(live, id, `round ${round}`);
+        }
+        faults.isDiskFull = isDiskFull;
+        if (isDiskFull) await expect(capture.capture(true)).rejects.toThrow('ENOSPC');
+        else expect(await unpacked(await capture.capture(true))).toMatchObject(filesIn(live));
+      }
+    }),
+    {seed: 95, numRuns: 25},
   );
 });
 

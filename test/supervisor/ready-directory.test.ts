@@ -98,9 +98,9 @@ test('one save rewrites only a few of many packs that are small or half deleted'
     jobs: [`a${id}`, `b${id}`],
     bytes: fullPackBytes / 2 - 1,
   }));
-  expect(packsToKeep(packs, () => true)).toHaveLength(297);
-  expect(packsToKeep(packs, (job) => job.startsWith('a')).length).toBeGreaterThanOrEqual(296);
-  expect(packsToKeep(packs, () => false)).toEqual([]);
+  expect(packsToKeep(packs, () => 2)).toHaveLength(297);
+  expect(packsToKeep(packs, () => 1).length).toBeGreaterThanOrEqual(296);
+  expect(packsToKeep(packs, () => 0)).toEqual([]);
 });
 
 test('a pack that moves to the end of the generation is the only one that the standby unpacks again', async () => {
@@ -123,5 +123,5 @@ test('a pack that moves to the end of the generation is the only one that the st
 
 test('packs that are at least half full are not merged', () => {
   const packs = Array.from({length: 300}, (_, id) => ({id: `${id}`, jobs: [`${id}`], bytes: 3_500_000}));
-  expect(packsToKeep(packs, () => true)).toEqual(packs);
+  expect(packsToKeep(packs, () => 1)).toEqual(packs);
 });

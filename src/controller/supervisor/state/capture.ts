@@ -8,7 +8,8 @@ import {unlessMissing} from '../../../base/core/system-code.ts';
 import {createChangeLogger} from '../runtime.ts';
 import type {System} from '../system/system.ts';
 import {isIssuedSince, type JobIdRange, jobIdRangeOf} from './job-ids.ts';
-import {fullPackBytes, type JobPack, packsToKeep} from './job-packs.ts';
+import {JobIndex} from './job-index.ts';
+import {fullPackBytes, type JobPack} from './job-packs.ts';
 import {type JobStateHeader, jobIdOf, readJobStateHeader} from './job-state.ts';
 import {encodePack, type Pack, type StateFiles} from './pack.ts';
 
@@ -18,10 +19,11 @@ type Position = {
   readonly stateSignature: string | null;
   readonly jobsSignature: string;
   readonly state: (JobStateHeader & {readonly statePack: string}) | null;
-  readonly jobPacks: readonly JobPack[];
   /** Jobs that are newer than job_state. slurmctld may still have been writing them when they were read. */
   readonly unsaved: ReadonlyMap<string, UnsavedJob>;
 };
+
+type CapturedJobs = Pick<Position, 'unsaved'> & Record<'dropped' | 'added', readonly JobPack[]>;
 
 type UnsavedJob = {
   /** Of its files, just before they were read. */
@@ -58,6 +60,7 @@ export class StateCapture {
   readonly #jobIds: JobIdRange;
   readonly #startedEmpty: boolean;
   readonly #logOmitted: (message: string | null) => void;
+  readonly #index: JobIndex;
   #position: Position;
 
   constructor(
@@ -72,7 +75,8 @@ export class StateCapture {
     this.#startedEmpty = startedEmpty;
     this.#directory = directory;
     this.#storePack = storePack;
-    this.#position = {stateSignature: null, jobsSignature: '', state: null, jobPacks, unsaved: new Map()};
+    this.#index = new JobIndex(jobPacks);
+    this.#position = {stateSignature: null, jobsSignature: '', state: null, unsaved: new Map()};
   }
 
   /** The oldest job that has a directory and is newer than the captured job_state. */
@@ -103,9 +107,10 @@ export class StateCapture {
     if (stored.status === 'rejected') throw stored.reason;
     if (captured.status === 'rejected') throw captured.reason;
     const state = {savedAt: read.savedAt, nextJobId: read.nextJobId, statePack: stored.value};
-    const jobs = captured.value;
-    this.#position = {stateSignature, jobsSignature, state, ...jobs};
-    return {...state, jobPacks: jobs.jobPacks.map(({id}) => id)};
+    const {dropped, added, unsaved} = captured.value;
+    this.#index.apply(dropped, added);
+    this.#position = {stateSignature, jobsSignature, state, unsaved};
+    return {...state, jobPacks: this.#index.packIds};
   }
 
   async #list(): Promise<{readonly stateNames: readonly string[]; readonly hashNames: readonly string[]}> {
@@ -145,28 +150,19 @@ export class StateCapture {
     return {...readJobStateHeader(jobState), files};
   }
 
-  async #captureJobs(
-    {nextJobId, savedAt}: JobStateHeader,
-    hasStateChanged: boolean,
-  ): Promise<Pick<Position, 'jobPacks' | 'unsaved'>> {
+  async #captureJobs({nextJobId, savedAt}: JobStateHeader, hasStateChanged: boolean): Promise<CapturedJobs> {
     const before = this.#position;
     // A job that job_state already has may be the first in its hash directory, so those are listed again.
     const {hashNames} = await this.#list();
-    const listed = await Promise.all(
-      hashNames.map(async (hash) =>
-        (await this.#system.files.readdir(`${this.#directory}/${hash}`)).map((name) => `${hash}/${name}`),
-      ),
-    );
-    const present = new Set(listed.flat().filter((path) => jobIdOf(path) !== null));
+    const list = async (hash: string) =>
+      [hash, await this.#system.files.readdir(`${this.#directory}/${hash}`)] as const;
+    const listings = new Map(await Promise.all(hashNames.map(list)));
     const changed = await this.#changedJobs(hasStateChanged);
-    const isCurrent = (job: string): boolean => present.has(job) && !changed.has(job);
-    const kept = packsToKeep(before.jobPacks, isCurrent);
-    const packed = new Set(kept.flatMap(({jobs}) => jobs.filter(isCurrent)));
-    const known = new Set(before.jobPacks.flatMap(({jobs}) => jobs));
-    const toRead = [...present].filter((job) => !packed.has(job));
+    this.#index.observe(listings, changed.keys());
+    const plan = this.#index.plan();
     const isUnsaved = (job: string): boolean =>
-      present.has(job) && isIssuedSince(jobIdOf(job) ?? 0, nextJobId, this.#jobIds);
-    const appeared = toRead.filter((job) => !known.has(job) && isUnsaved(job));
+      this.#index.has(job) && isIssuedSince(jobIdOf(job) ?? 0, nextJobId, this.#jobIds);
+    const appeared = plan.appeared.filter(isUnsaved);
     const newSaves = savedAt === before.state?.savedAt ? 0 : 1;
     const unsaved = new Map<string, UnsavedJob>();
     for (const [job, {signature, saves, isNewest}] of before.unsaved) {
@@ -176,9 +172,7 @@ export class StateCapture {
     }
     for (const [job, signature] of await this.#signaturesOf(appeared))
       unsaved.set(job, {signature, saves: 0, isNewest: true});
-    const rewritten = new Set(toRead);
-    const remaining = kept.map((pack) => ({...pack, jobs: pack.jobs.filter((job) => !rewritten.has(job))}));
-    return {jobPacks: [...remaining, ...(await this.#packJobs(toRead))], unsaved};
+    return {dropped: plan.dropped, added: await this.#packJobs(plan.toPack), unsaved};
   }
 
   /** The new signatures of the unsaved jobs that slurmctld has written to since they were read. */

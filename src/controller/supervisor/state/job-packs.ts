@@ -13,9 +13,9 @@ const sparsePacksPerSave = 2;
  * The jobs of the other packs are packed again. That bounds both the number of packs and the share of deleted jobs in
  * them. Clients wait for the save, so it does only a few megabytes of this work, and leaves the rest to later ones.
  */
-export function packsToKeep(packs: readonly JobPack[], isCurrent: (job: string) => boolean): readonly JobPack[] {
-  const used = packs.filter(({jobs}) => jobs.some(isCurrent));
-  const sparse = used.filter(({jobs}) => jobs.filter(isCurrent).length * 2 <= jobs.length);
+export function packsToKeep(packs: readonly JobPack[], currentJobsIn: (pack: JobPack) => number): readonly JobPack[] {
+  const used = packs.filter((pack) => currentJobsIn(pack) > 0);
+  const sparse = used.filter((pack) => currentJobsIn(pack) * 2 <= pack.jobs.length);
   const rewritten = new Set(sparse.slice(0, sparsePacksPerSave));
   const small = used.filter(({bytes}) => bytes < fullPackBytes / 2).toSorted((a, b) => a.bytes - b.bytes);
   let mergedBytes = 0;
