@@ -79,9 +79,9 @@ export const mungeKeyDigestCommand: ReadCommand = defineCommand('munge-key-diges
 
 /**
  * Exit code 1 means that no controller responds; the list is still printed
- * (docs/development/services.md#slurm-control). scontrol pings the controllers in sequence, and waits 10 s for one that
- * accepts the connection but cannot respond (for example because munge is stopped there). So it is killed earlier (exit
- * code 124), and its output is line-buffered to keep the results so far.
+ * (docs/development/services.md#slurm-control). scontrol pings the controllers in sequence, and waits MessageTimeout for
+ * one that accepts the connection but cannot respond (for example because munge is stopped there). So it is killed
+ * earlier (exit code 124), and its output is line-buffered to keep the results so far.
  */
 export function slurmPingCommand(slurm: SlurmLocation): ReadCommand {
   const argv = ['timeout', '3', 'stdbuf', '-oL', slurmProgram(slurm, 'scontrol'), 'ping'] as const;
