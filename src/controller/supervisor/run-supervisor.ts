@@ -8,13 +8,13 @@ import {unlessMissing} from '../../base/core/system-code.ts';
 import {refreshDaemonConf} from './active/daemon-conf.ts';
 import {deleteRetiredJobs, retireState} from './active/prepare-state.ts';
 import {RegistrationWatch} from './active/registration.ts';
-import {readSlurmAccount} from './active/slurmctld.ts';
 import {runTerm} from './active/term.ts';
 import {type ClusterAccess, openClusterAccess} from './cluster-access.ts';
 import {type DiskFault, watchDisk} from './disk-watch.ts';
 import {HeldLease} from './lease/held-lease.ts';
 import {readControlRecords, readLeaseRecords} from './lease/records.ts';
 import {createChangeLogger, errorText, repeatUntil, terminationSignal} from './runtime.ts';
+import {readSlurmAccount} from './slurm-account.ts';
 import {ReadyDirectory} from './state/ready-directory.ts';
 import type {System} from './system/system.ts';
 

@@ -13,9 +13,8 @@ import {leasePaths, leasePorts} from '../../../base/core/slurm-lease.ts';
 import {type HeldLease, safetyMarginMs} from '../lease/held-lease.ts';
 import {nft} from '../nft.ts';
 import {errorText} from '../runtime.ts';
+import type {SlurmAccount} from '../slurm-account.ts';
 import type {System} from '../system/system.ts';
-
-export type SlurmAccount = {readonly uid: number; readonly gid: number};
 
 const table = 'inet hpcha_slurm';
 const supervisorMark = '0x68706368';

@@ -31,7 +31,7 @@ export type ServeDecision =
 /** While saves are later than this, slurmctld accepts nothing that could be lost. */
 const maxSaveDelayMs = 5000;
 
-/** Whatever its MessageTimeout, Slurm takes a job for missing 20 s after its start. */
+/** Half of the 20 s after which Slurm takes a job that it started for missing, whatever its MessageTimeout. */
 const maxHeldStallMs = 10_000;
 
 /** A pause costs less than a failover, and an election in etcd or a busy disk is over long before this. */

@@ -5,9 +5,9 @@ import {settingIn} from '../../../base/core/slurm/settings.ts';
 import type {SupervisorSettings} from '../../../base/core/slurm-lease.ts';
 import {HookChannel} from '../hook/hook-channel.ts';
 import {hookEnvironment} from '../hook/hook-environment.ts';
+import type {SlurmAccount} from '../slurm-account.ts';
 import type {DaemonExit, System} from '../system/system.ts';
 import {daemonConfPath} from './daemon-conf.ts';
-import type {SlurmAccount} from './network-gate.ts';
 import {watchDuplicateLaunches} from './slurmd-errors.ts';
 
 export type Slurmctld = {
@@ -49,11 +49,6 @@ const neverIssuedJobId = '67108863';
 /** scontrol has sent nothing. With such a file no successor could start, so this slurmctld must keep running. */
 function isInvalidConfiguration(thrown: unknown): boolean {
   return String(thrown).includes('Unable to process configuration file');
-}
-
-export async function readSlurmAccount(system: System): Promise<SlurmAccount> {
-  const [, , uid, gid] = (await system.run('getent', ['passwd', 'slurm'])).stdout.split(':');
-  return {uid: Number(uid), gid: Number(gid)};
 }
 
 /** Whether slurmdbd responds promptly and can read its database. */

@@ -7,6 +7,7 @@ import {installHook, proveHook} from '../hook/start-hook.ts';
 import type {Put} from '../lease/etcd.ts';
 import {lostJobsPut} from '../lease/records.ts';
 import {errorText, repeatUntil, timeoutSignal} from '../runtime.ts';
+import {readSlurmAccount} from '../slurm-account.ts';
 import {DamagedStateError} from '../state/damage.ts';
 import {generationName} from '../state/generation.ts';
 import {jobIdRangeOf} from '../state/job-ids.ts';
@@ -19,7 +20,7 @@ import {serveUntilEnd} from './guard.ts';
 import {installGate, type NetworkGate} from './network-gate.ts';
 import {type PreparedState, prepareState, retireState} from './prepare-state.ts';
 import {digestSlurmConf, prepareRecovery} from './runtime-changes.ts';
-import {isAccountingUsable, readSlurmAccount, type Slurmctld, startSlurmctld} from './slurmctld.ts';
+import {isAccountingUsable, type Slurmctld, startSlurmctld} from './slurmctld.ts';
 import {StateSaver} from './state-saver.ts';
 import type {TermContext} from './term-context.ts';
 

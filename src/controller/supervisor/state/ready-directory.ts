@@ -4,23 +4,24 @@
 // first ones of the generation, in its order.
 
 import {mapConcurrently} from '../../../base/core/concurrency.ts';
+import type {SlurmAccount} from '../slurm-account.ts';
 import type {System} from '../system/system.ts';
 import type {Generation} from './generation.ts';
 import type {JobPack} from './job-packs.ts';
-import {type Owner, type Target, unpackJobs} from './unpack.ts';
+import {type Target, unpackJobs} from './unpack.ts';
 
 export class ReadyDirectory {
   readonly #system: System;
   readonly #path: string;
-  readonly #readOwner: () => Promise<Owner>;
-  #owner: Owner | undefined;
+  readonly #readOwner: () => Promise<SlurmAccount>;
+  #owner: SlurmAccount | undefined;
   /** Null while the content is unknown. */
   #packs: readonly JobPack[] | null = null;
   #seenPacks: ReadonlySet<string> = new Set();
   #updating: Promise<unknown> = Promise.resolve();
   #isWanted = false;
 
-  constructor(system: System, path: string, readOwner: () => Promise<Owner>) {
+  constructor(system: System, path: string, readOwner: () => Promise<SlurmAccount>) {
     this.#system = system;
     this.#path = path;
     this.#readOwner = readOwner;

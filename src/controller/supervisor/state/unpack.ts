@@ -2,6 +2,7 @@
 
 import {dirname} from 'node:path';
 import {mapConcurrently} from '../../../base/core/concurrency.ts';
+import type {SlurmAccount} from '../slurm-account.ts';
 import type {System} from '../system/system.ts';
 import type {Generation} from './generation.ts';
 import type {JobPack} from './job-packs.ts';
@@ -11,10 +12,8 @@ import {decodePack, type Pack, type StateFiles} from './pack.ts';
 /** Resolves to the verified bytes of a pack, or rejects. */
 export type LoadPack = (id: string) => Promise<Buffer>;
 
-export type Owner = {readonly uid: number; readonly gid: number};
-
 /** Without an owner, the files belong to this process. */
-export type Target = {readonly directory: string; readonly owner?: Owner | undefined};
+export type Target = {readonly directory: string; readonly owner?: SlurmAccount | undefined};
 
 /**
  * The directory has only the generation's first job packs, which are `present`, or does not exist. It gets no `*.old`
