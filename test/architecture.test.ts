@@ -532,6 +532,7 @@ describe('the layout', () => {
         'portal/alerts/command.ts',
         'portal/apps/sessions.ts',
         'runner/spawn-runner.ts',
+        'supervisor/system/launcher.ts',
         'supervisor/system/linux.ts',
         'transport/proxy-command.ts',
       ],

@@ -4,9 +4,9 @@
 import {type ChildProcess, spawn} from 'node:child_process';
 import {closeSync, openSync} from 'node:fs';
 import {join} from 'node:path';
-import {isSea} from 'node:sea';
 import {HpchaError} from '../../base/core/error.ts';
 import type {Text} from '../../base/core/message.ts';
+import {ownCommand} from '../../base/system/own-command.ts';
 import {retry} from '../../base/system/retry.ts';
 import {t} from '../../base/text/phrases.ts';
 import {readTail} from './read-tail.ts';
@@ -24,16 +24,6 @@ const inheritedVariables = [
   ...['PATH', 'HOME', 'USER', 'LOGNAME', 'SHELL', 'LANG', 'LC_ALL', 'TZ', 'TMPDIR', 'SSH_AUTH_SOCK', 'SUDO_USER'],
   ...['XDG_STATE_HOME', 'XDG_CONFIG_HOME', 'XDG_RUNTIME_DIR', 'NODE_EXTRA_CA_CERTS', 'HPCHA_LAB_DIR'],
 ];
-
-/** The command that starts this same program: either the single executable, or node with the main file. */
-export function ownCommand(): readonly [string, ...string[]] {
-  if (isSea()) return [process.execPath];
-  const main = process.argv[1];
-  if (main === undefined) {
-    throw new HpchaError({code: 'bug', where: 'runner', what: 'cannot determine how this program was started'});
-  }
-  return [process.execPath, ...process.execArgv, main];
-}
 
 export type SpawnedRunner = {readonly pid: number; readonly directory: string};
 

@@ -3,8 +3,8 @@
 import {randomInt} from 'node:crypto';
 import {mkdir, writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
-import {isSea} from 'node:sea';
 import {HpchaError} from '../../base/core/error.ts';
+import {ownCommand} from '../../base/system/own-command.ts';
 import {throwIfCancelled} from '../../base/system/sleep.ts';
 import {hostNamed} from '../../engine/config/hosts.ts';
 import {loadConfig} from '../../engine/config/load.ts';
@@ -97,7 +97,7 @@ async function openCampaign(lab: LabContext, options: ChaosOptions, call: LabCal
   return {
     lab,
     id,
-    program: options.program === undefined ? ownProgram() : [options.program],
+    program: options.program === undefined ? ownCommand() : [options.program],
     controllers: [first, second, third, ...moreControllers],
     nodes: [node, ...moreNodes],
     sharedDirectory: join(portalMount(config), 'hpcha-chaos', id),
@@ -105,8 +105,4 @@ async function openCampaign(lab: LabContext, options: ChaosOptions, call: LabCal
     history: emptyHistory(startedAt),
     log: progressTo(call.io.stdout, Date.now),
   };
-}
-
-function ownProgram(): readonly [string, ...string[]] {
-  return isSea() ? [process.execPath] : [process.execPath, ...process.execArgv, ...process.argv.slice(1, 2)];
 }

@@ -9,12 +9,12 @@ import {uptime} from 'node:os';
 import {dirname} from 'node:path';
 import {createInterface} from 'node:readline';
 import {keepHeapSmall} from '../../../base/system/keep-heap-small.ts';
-import {runProcess} from '../../../base/system/run-process.ts';
 import {sleep} from '../../../base/system/sleep.ts';
 import {writeDurably} from '../../../base/system/write-durably.ts';
 import {createChangeLogger, errorText} from '../runtime.ts';
 import {compress, decompress} from './compression.ts';
 import {createHttpsClient, serveHttps} from './https.ts';
+import {runHere} from './launcher.ts';
 import type {Daemon, DaemonExit, DaemonOptions, System} from './system.ts';
 
 /** The build defines it (scripts/build/hook-libraries.ts). */
@@ -37,7 +37,7 @@ export const linux: System = {
   httpsClient: createHttpsClient,
   serveHttps,
   acceptsConnection,
-  run: (program, args, options = {}) => runProcess([program, ...args], {reject: true, ...options}),
+  run: runHere,
   startDaemon,
   hookLibrary() {
     const encoded = typeof embeddedHookLibraries === 'undefined' ? undefined : embeddedHookLibraries[process.arch];

@@ -5,8 +5,8 @@ import {spawn} from 'node:child_process';
 import {once} from 'node:events';
 import {setImmediate} from 'node:timers/promises';
 import type {Language} from '../../../base/core/message.ts';
+import {ownCommand} from '../../../base/system/own-command.ts';
 import {t} from '../../../base/text/phrases.ts';
-import {ownCommand} from '../../../engine/runner/spawn-runner.ts';
 import {exitNumber} from '../../../engine/transport/channel-run.ts';
 
 /** `options` are global options, which precede `words` and are not shown. */

@@ -6,9 +6,9 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {programText} from '../../../assets.ts';
 import {isHpchaError} from '../../../base/core/error.ts';
+import {ownCommand} from '../../../base/system/own-command.ts';
 import type {ClusterConfig} from '../../../engine/config/schema.ts';
 import type {Power} from '../../../engine/runner/drill/drill-deps.ts';
-import {ownCommand} from '../../../engine/runner/spawn-runner.ts';
 
 const supervise = programText('drill/supervise.sh');
 
