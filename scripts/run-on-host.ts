@@ -12,3 +12,7 @@ export async function runOnHost(
   if (result.exitCode !== 0) throw new Error(`${host}: ${command.slice(0, 200)}: ${result.stderr}`);
   return result.stdout.trim();
 }
+
+export async function controllersOf(lab: Lab): Promise<readonly string[]> {
+  return (await lab.state()).machines.filter(({role}) => role === 'controller').map(({name}) => name);
+}

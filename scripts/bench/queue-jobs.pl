@@ -1,20 +1,13 @@
 # Submits the held jobs job-FIRST to job-LAST through Slurm's API, which is much faster than one sbatch for each.
-# Concurrent submissions share one save, so many processes submit. Each job gets BYTES of random environment.
+# Each job gets BYTES of random environment.
 # usage: FIRST LAST BYTES
 use strict;
 use warnings;
-use File::Temp;
 use MIME::Base64;
+use Slurm;
 
 my ($first, $last, $bytes) = @ARGV;
-my $processes = $bytes ? 100 : 800;
-
-# So many submissions can wait longer for their save than Slurm's commands do by default.
-my $conf = File::Temp->new();
-print $conf 'Include ', $ENV{SLURM_CONF} // '/etc/slurm/slurm.conf', "\nMessageTimeout=100\n";
-close($conf) or die "$conf: $!\n";
-$ENV{SLURM_CONF} = "$conf";
-require Slurm;
+my $processes = 4;
 
 sub submit_from {
     my ($start) = @_;

@@ -1,4 +1,4 @@
-// Fills the queue of a slurmctld on a lab with held jobs.
+// Fills the queue of the reference slurmctld on a lab with held jobs.
 
 import {readFileSync} from 'node:fs';
 import {join} from 'node:path';

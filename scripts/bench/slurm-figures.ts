@@ -6,6 +6,7 @@ import {join} from 'node:path';
 import type {Lab} from '../../src/lab/handle.ts';
 import {untilCalm} from '../../test/lab/support/cli.ts';
 import {runOnHost} from '../run-on-host.ts';
+import {importReferenceQueue} from './import-queue.ts';
 import {queueFiller} from './queue-jobs.ts';
 import {failoverMs} from './slurm-failover.ts';
 import {line, measureInterleaved, row} from './table.ts';
@@ -28,6 +29,13 @@ const failoverMarginMs = 6000;
 
 /** The target for a failover with a short queue. */
 const failoverTargetMs = 5000;
+
+const stopReference =
+  'systemctl kill --signal=TERM reference-slurmctld; while systemctl -q is-active reference-slurmctld; do sleep 0.1; done';
+
+/** Prints the milliseconds until the reference has loaded its queue. */
+const loadReference = `export ${reference}; start=$(date +%s%3N); systemd-run -q --collect -u reference-slurmctld -E SLURM_CONF /usr/sbin/slurmctld -D
+  until scontrol show partition >/dev/null 2>&1; do :; done; echo $(($(date +%s%3N) - start))`;
 
 async function activeController(lab: Lab): Promise<string> {
   return /at (\S+) is UP/.exec(await runOnHost(lab, 'server1', 'scontrol ping; true'))?.[1] ?? 'server1';
@@ -71,19 +79,18 @@ export async function slurmFigures(lab: Lab, maxJobs: number): Promise<void> {
         continue;
       }
       // The measurement and the user checks add some.
-      for (const variables of ['', reference]) await fill(variables, jobs - 300, hasLargeJobs ? 100_000 : 0);
+      await fill(reference, jobs - 300, hasLargeJobs ? 100_000 : 0);
+      await on(stopReference);
+      await importReferenceQueue(lab, host);
+      await on(loadReference);
       await compare(what, times, submit, 20);
     }
-    await on(
-      'systemctl kill --signal=TERM reference-slurmctld; while systemctl -q is-active reference-slurmctld; do sleep 0.1; done',
-    );
-    const load = `export ${reference}; start=$(date +%s%3N); systemd-run -q --collect -u reference-slurmctld -E SLURM_CONF /usr/sbin/slurmctld -D
-      until scontrol show partition >/dev/null 2>&1; do :; done; echo $(($(date +%s%3N) - start))`;
-    const baseline = Number(await on(load));
+    await on(stopReference);
+    const baseline = Number(await on(loadReference));
     const what = `a failover with that queue of ${hasLargeJobs ? 'jobs of 100 kB' : 'small jobs'}`;
     row({
       what,
-      value: await failoverMs(lab, host),
+      value: await failoverMs(lab, await activeController(lab)),
       unit: 'ms',
       baseline,
       most: baseline + failoverMarginMs,
