@@ -2,6 +2,7 @@
 // With `--name LAB` of a deployed lab, `--deployed` skips the deployment, `--console` measures the console under load,
 // `--web` the web services under load, and `--workload` the daily work with many jobs and hosts.
 // `--slurm` measures sbatch, squeue and sinfo there, with queues of up to `--jobs`.
+// `--user-checks` measures their share of a CPU on each controller there.
 // `--volume` compares the volume there with GlusterFS's default options and with a local disk.
 // `--failover` deploys a lab of its own, and measures the downtime of each service after a power failure.
 // `--changes` does the same for `node add`, a new user and a new limit. With `--deployed`, it edits that lab instead.
@@ -18,6 +19,7 @@ import {consoleFigures} from './bench/console-figures.ts';
 import {screenFigures} from './bench/screen-figures.ts';
 import {slurmFigures} from './bench/slurm-figures.ts';
 import {line, measure, row} from './bench/table.ts';
+import {userCheckFigures} from './bench/user-check-figures.ts';
 import {volumeFigures} from './bench/volume-figures.ts';
 import {webFigures} from './bench/web-figures.ts';
 import {loadKinds} from './bench/web-load/load-job.ts';
@@ -37,6 +39,7 @@ const {values: flags} = parseArgs({
     /** Measures only the services' memory, the jobs page, `report` and `exec`. It ruins the deployed lab. */
     workload: {type: 'boolean', default: false},
     slurm: {type: 'boolean', default: false},
+    'user-checks': {type: 'boolean', default: false},
     volume: {type: 'boolean', default: false},
     jobs: {type: 'string', default: '10000'},
     failover: {type: 'boolean', default: false},
@@ -154,7 +157,9 @@ if (flags.failover) {
   if (!(await takeLabLock())) throw new Error('A run of the lab tests is in progress. Wait until it has finished.');
   process.exit((await vitest('timing', [])).failed === 0 ? 0 : 1);
 }
-const ready = flags.deployed || flags.console || flags.web || flags.workload || flags.slurm || flags.volume;
+const ready = (['deployed', 'console', 'web', 'workload', 'slurm', 'user-checks', 'volume'] as const).some(
+  (name) => flags[name],
+);
 // This variable makes every Node process read certificates at start-up, which would flatter each ratio.
 delete process.env['NODE_EXTRA_CA_CERTS'];
 const temporaryLabDirectory = flags['new-machine'] ? mkdtempSync('/var/tmp/hpcha-bench-') : null;
@@ -172,6 +177,7 @@ if (flags.web) {
   await webFigures(given, {...load, rates, kinds});
 } else if (flags.console) await consoleFigures(given, flags.only);
 else if (flags.slurm) await measure('slurm', () => slurmFigures(given.lab, Number(flags.jobs)));
+else if (flags['user-checks']) await measure('user checks', () => userCheckFigures(given.lab));
 else if (flags.volume) await measure('volume', () => volumeFigures(given.lab, Number(flags.rounds)));
 else {
   if (flags.workload) await installWorkloadTools();
