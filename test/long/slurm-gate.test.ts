@@ -5,11 +5,11 @@ import {untilCalm} from '../lab/support/cli.ts';
 import {deployedLab} from '../lab/support/deployed-lab.ts';
 import {controllers, slurmOn} from '../lab/support/slurm-lease.ts';
 
-/** Stops the supervisor at its first nft command with that word, and holds the command until it is woken. */
+/** Stops the supervisor and its launcher at the first nft command with that word, which then waits to be woken. */
 const freezingNft = (word: string) => `#!/bin/sh
 case $1 in *hpcha_slurm*${word}*) ;; *) exec /usr/sbin/nft "$@" ;; esac
 rm "$0"
-kill -STOP $PPID
+kill -STOP $PPID $(ps -o ppid= $PPID)
 until rm /run/wake-nft 2>/dev/null; do sleep 0.1; done
 /usr/sbin/nft "$@" && touch /run/nft-ran
 `;
@@ -31,7 +31,7 @@ it.each(['timeout', 'accept'])(
       const wake = 'touch /run/wake-nft; until rm /run/nft-ran 2>/dev/null; do sleep 0.1; done';
       expect(await slurm.on(victim, `${wake}; ${connect}`)).toBe('closed');
     } finally {
-      await slurm.on(victim, 'rm -f /usr/local/sbin/nft; systemctl kill --kill-who=main --signal=CONT slurmctld');
+      await slurm.on(victim, 'rm -f /usr/local/sbin/nft; systemctl kill --signal=CONT slurmctld');
     }
     await untilCalm(lab.config, 240_000);
   },
