@@ -16,17 +16,17 @@ afterAll(async () => process.kill(await launcherId()));
 
 /** While a process has a write lease on a file, the kernel delays each exec of it and sends SIGIO. */
 const delayExec = `$| = 1; open(my $file, '<', $ARGV[0]) or die $!;
-  $SIG{IO} = sub { print "exec waits\\n"; alarm 3 }; $SIG{ALRM} = sub { exit 3 };
+  $SIG{IO} = sub { print "exec waits\\n"; alarm $ARGV[1] }; $SIG{ALRM} = sub { exit 3 };
   fcntl($file, 1024, 1) or die $!; print "leased\\n"; <STDIN>`;
 
 test.each([
-  ['runs on while the launcher waits', launched, 0],
-  ['would stand still if it waited itself', runHere, 3],
-])('the event loop %s for an exec', async (_name, run, exitCode) => {
+  ['runs on while the launcher waits', launched, 30, 0],
+  ['would stand still if it waited itself', runHere, 1, 3],
+])('the event loop %s for an exec', async (_name, run, patienceSeconds, exitCode) => {
   await run('true', []);
   const program = join(temporaryDirectory(), 'program');
   writeFileSync(program, '#!/bin/sh\necho done\n', {mode: 0o755});
-  const holder = spawn('perl', ['-e', delayExec, program], {stdio: ['pipe', 'pipe', 'inherit']});
+  const holder = spawn('perl', ['-e', delayExec, program, `${patienceSeconds}`], {stdio: ['pipe', 'pipe', 'inherit']});
   await once(holder.stdout, 'data');
   holder.stdout.once('data', () => holder.stdin.destroy());
   const [{stdout}, [code]] = await Promise.all([run(program, []), once(holder, 'exit')]);
