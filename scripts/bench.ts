@@ -2,7 +2,7 @@
 // With `--name LAB` of a deployed lab, `--deployed` skips the deployment, `--console` measures the console under load,
 // `--web` the web services under load, and `--workload` the daily work with many jobs and hosts.
 // `--slurm` measures sbatch, squeue and sinfo there, with queues of up to `--jobs`.
-// `--user-checks` measures their share of a CPU on each controller there.
+// `--user-checks` measures the CPU time of the user checks on each controller there.
 // `--volume` compares the volume there with GlusterFS's default options and with a local disk.
 // `--failover` deploys a lab of its own, and measures the downtime of each service after a power failure.
 // `--changes` does the same for `node add`, a new user and a new limit. With `--deployed`, it edits that lab instead.

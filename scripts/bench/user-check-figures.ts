@@ -1,4 +1,4 @@
-// `npm run bench -- --user-checks`: what the user checks cost on each controller of a healthy lab that nobody uses.
+// `npm run bench -- --user-checks`: what the user checks cost on each controller of a healthy, idle lab.
 
 import type {Lab} from '../../src/lab/handle.ts';
 import {controllersOf, runOnHost} from '../run-on-host.ts';
